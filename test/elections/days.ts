@@ -13,6 +13,7 @@ import { orFail } from '../../office/error.ts'
 import { ballotsOf } from './kept-ballots.ts'
 import { Checks, numberText } from './newspaper.ts'
 import { say, slowness } from './steps.ts'
+import type { Size } from './verneuil.ts'
 
 /** Blocks of three days, because an idle network makes one each second. */
 const BLOCKS = 3 * 86_400
@@ -22,6 +23,8 @@ const VOTERS = 200
 /** Seconds from a draft to the opening, and in which people vote. */
 const OPENS_S = 15
 const VOTING_S = 15
+/** In the whole run, these times are so much longer. That gives about one election for each hour of the three days. */
+const WHOLE_PATIENCE = 3
 /** Seconds until the network runs on a quiet machine. */
 const READY_S = 12
 /** Memory and the growth of files for each block may vary by this much between two parts of the time. */
@@ -38,18 +41,18 @@ interface Reading {
   readonly logBytes: number
 }
 
-export async function days({ scale }: { readonly scale: number }): Promise<void> {
+export async function days({ scale, validators }: Size): Promise<void> {
   // As the daemons do.
   await hashNatively()
   const blocks = Math.max(300, Math.round(BLOCKS * scale))
-  await withNetwork({ validators: 4, parameters: PACE, logLevel: 'info' }, (network) =>
-    withDaemons(network, (daemons) => live(daemons, blocks)),
+  await withNetwork({ validators, parameters: PACE, logLevel: 'info' }, (network) =>
+    withDaemons(network, (daemons) => live(daemons, blocks, 1 + (WHOLE_PATIENCE - 1) * scale)),
   )
 }
 
-async function live(daemons: Daemons, blocks: number): Promise<void> {
+async function live(daemons: Daemons, blocks: number, patience: number): Promise<void> {
   const checks = new Checks()
-  const slow = slowness(READY_S)
+  const slow = patience * slowness(READY_S)
   const began = Date.now()
   const readings = [await read(daemons)]
   const wrong: string[] = []
@@ -58,7 +61,8 @@ async function live(daemons: Daemons, blocks: number): Promise<void> {
     if (!(await holdOne(daemons, slow))) wrong.push(`the one number ${elections + 1}`)
     const now = await read(daemons)
     readings.push(now)
-    say(`${numberText(now.height)} blocks, ${elections + 1} elections, ${now.memory.toFixed(0)} MB`)
+    const used = `${now.memory.toFixed(0)} MB, ${now.files} open files`
+    say(`${numberText(now.height)} blocks, ${elections + 1} elections, ${used}`)
   }
   checks.equal('every election has the right result', wrong, [])
   // The first part is left out, in which caches fill up.
@@ -88,6 +92,7 @@ async function live(daemons: Daemons, blocks: number): Promise<void> {
   const { height } = readings.at(-1)!
   const seconds = (Date.now() - began) / 1000
   checks.print('Three days', [
+    ['daemons', daemons.pids.length],
     ['blocks', height],
     ['blocks a second', (height / seconds).toFixed(1)],
     ['elections', elections],

@@ -73,7 +73,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   },
   days: {
     what: 'the blocks of three days within a few hours, with one election after the other',
-    options: ['scale'],
+    options: ['scale', 'validators'],
     hold: days,
   },
 }

@@ -1,14 +1,16 @@
-/** The multiplexer of connections: yamux, with requests that leave at once and with fewer window updates. */
+/** The multiplexer of connections: yamux, with requests that leave at once, fewer window updates and fewer packets. */
 import { yamux } from '@chainsafe/libp2p-yamux'
 import type { StreamMuxerFactory } from '@libp2p/interface'
 import { withEarlyStreams } from './early-streams.ts'
+import { withWholeFrames } from './whole-frames.ts'
 import { withFewUpdates } from './windows.ts'
 
 export function muxer(options: Parameters<typeof yamux>[0]): () => StreamMuxerFactory {
   return () => {
     const factory: StreamMuxerFactory = yamux(options)()
     const create = factory.createStreamMuxer.bind(factory)
-    factory.createStreamMuxer = (connection) => withFewUpdates(withEarlyStreams(create(connection)))
+    factory.createStreamMuxer = (connection) =>
+      withFewUpdates(withEarlyStreams(create(withWholeFrames(connection))))
     return factory
   }
 }

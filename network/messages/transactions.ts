@@ -8,7 +8,7 @@ import { type Message, message } from './message.ts'
 export interface OfferedTransaction {
   readonly bytes: Uint8Array
   /** The accelerator, if the transaction is a ballot. */
-  readonly accelerator?: Uint8Array
+  readonly accelerator?: Uint8Array | undefined
 }
 
 const ACCELERATOR: ssz.Schema<Uint8Array | undefined> = ssz.converted(

@@ -43,9 +43,7 @@ export function rangeOf(bucket: Bucket): { readonly from: Uint8Array; readonly t
 
 export function uint32(value: number): Uint8Array {
   assert(Number.isSafeInteger(value) && value >= 0 && value < 2 ** 32, 'a stored count fits 32 bits')
-  const bytes = new Uint8Array(4)
-  new DataView(bytes.buffer).setUint32(0, value)
-  return bytes
+  return Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value)
 }
 
 export function uint64(value: number): Uint8Array {

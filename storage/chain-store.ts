@@ -169,6 +169,8 @@ class DatabaseChainStore implements ChainStore {
   }
 }
 
+const NO_VALUE = new Uint8Array(0)
+
 function operationsOf(finalised: FinalisedHeight): Operation[] {
   const height = uint64(finalised.height)
   const operations: Operation[] = [
@@ -179,11 +181,11 @@ function operationsOf(finalised: FinalisedHeight): Operation[] {
   for (const [index, id] of finalised.transactionIds.entries()) {
     assert(id.length === ID_BYTES, 'a transaction id has 32 bytes')
     const key = keyIn(BUCKET.transaction, id.subarray(0, INDEXED_BYTES), height, uint32(index))
-    operations.push({ type: 'put', key, value: new Uint8Array(0) })
+    operations.push({ type: 'put', key, value: NO_VALUE })
   }
   for (const subject of finalised.subjects) {
     assert(subject.length === ID_BYTES, 'a subject has 32 bytes')
-    operations.push({ type: 'put', key: keyIn(BUCKET.subject, subject, height), value: new Uint8Array(0) })
+    operations.push({ type: 'put', key: keyIn(BUCKET.subject, subject, height), value: NO_VALUE })
   }
   for (const { key, value } of finalised.changes) {
     const stored = keyIn(BUCKET.state, key)

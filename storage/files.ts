@@ -2,8 +2,10 @@
  * The Files port on the system's disk. It follows the rules of POSIX for files that survive a power cut. A new file is durable once both
  * its bytes and the directory that names it are synced. To replace a file, a complete new file is renamed over it.
  */
+import { closeSync, fsync, openSync, writeFileSync } from 'node:fs'
 import { constants, copyFile, type FileHandle, mkdir, open, readFile, rename, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { promisify } from 'node:util'
 import { reasonOf } from '../base/index.ts'
 import { StorageError } from './errors.ts'
 import type { Files, OpenFile } from './types.ts'
@@ -39,24 +41,24 @@ async function prepare(path: string): Promise<void> {
 
 async function replace(path: string, bytes: Uint8Array): Promise<void> {
   const fresh = `${path}.new`
-  await withOpen(fresh, 'w', async (file) => {
-    await file.writeFile(bytes)
-    await file.sync()
-  })
+  await syncFile(fresh, 'w', bytes)
   await rename(fresh, path)
   await syncDirectory(dirname(path))
 }
 
-async function withOpen(
-  path: string,
-  flags: string,
-  work: (file: FileHandle) => Promise<void>,
-): Promise<void> {
-  const file = await open(path, flags, 0o600)
+const syncDescriptor = promisify(fsync)
+
+/**
+ * Opens a file or directory, writes the bytes if there are any, and makes it durable. Only the wait for the disk runs on another thread. The other calls
+ * take microseconds, less than handing them to a thread does, and a validator replaces three files for each block.
+ */
+async function syncFile(path: string, flags: string, bytes?: Uint8Array): Promise<void> {
+  const descriptor = openSync(path, flags, 0o600)
   try {
-    await work(file)
+    if (bytes !== undefined) writeFileSync(descriptor, bytes)
+    await syncDescriptor(descriptor)
   } finally {
-    await file.close()
+    closeSync(descriptor)
   }
 }
 
@@ -116,14 +118,14 @@ export function failure(path: string, error: unknown): StorageError {
 
 /** Makes the entries of a directory durable: new, renamed and removed names. */
 export function syncDirectory(path: string): Promise<void> {
-  return withOpen(path, 'r', (directory) => directory.sync())
+  return syncFile(path, 'r')
 }
 
 /** Copies a file durably to a new name. The original stays until it is replaced, so that a crash in between loses nothing. */
 export function copyAside(path: string, aside: string): Promise<void> {
   return withFailure(aside, async () => {
     await copyFile(path, aside, constants.COPYFILE_EXCL)
-    await withOpen(aside, 'r+', (copy) => copy.sync())
+    await syncFile(aside, 'r+')
     await syncDirectory(dirname(path))
   })
 }

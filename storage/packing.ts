@@ -1,7 +1,8 @@
 /**
  * The form of blocks in the database. The first byte says whether the block is deflated (RFC 1951, by Node's zlib) or stored as it is,
  * which happens if deflating does not make it smaller. The ballots of a block repeat the election's uuid and hash and the offsets of their
- * encoding, about a sixth of a small ballot. The rest looks random, so the fastest level compresses as well as the others.
+ * encoding, about a sixth of a small ballot. The rest looks random, so the fastest level compresses as well as the others. A window of 2 kB reaches the
+ * ballot before, and takes half the time of the largest one.
  *
  * Unpacking accepts any bytes. It returns undefined if they are not a packed value or would exceed the largest value.
  */
@@ -14,7 +15,7 @@ const DEFLATED = 1
 
 /** Packs bytes. The result is at most one byte longer. */
 export function pack(bytes: Uint8Array): Uint8Array {
-  const deflated = deflateRawSync(bytes, { level: 1 })
+  const deflated = deflateRawSync(bytes, { level: 1, windowBits: 11 })
   return deflated.length < bytes.length
     ? concat(Uint8Array.of(DEFLATED), deflated)
     : concat(Uint8Array.of(PLAIN), bytes)

@@ -9,7 +9,7 @@
 import { type ElectionRecord, elections, type Parameters } from '../../ledger/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
-import { BLOCK_INTERVAL_MAX_MS, BLOCK_INTERVAL_TRANSACTION_MS } from '../limits.ts'
+import { BLOCK_INTERVAL_MAX_MS, BLOCK_INTERVAL_TRANSACTION_MS, COMMIT_PAUSE_MS } from '../limits.ts'
 
 export interface PaceDependencies {
   readonly clock: Clock
@@ -62,7 +62,7 @@ export class Pace {
     const blockTime = Math.max(clock.now(), chain.state().head.time + 1)
     const idleMs = Math.min(this.#parameters().heartbeatMs - passedMs, this.#dueAt - blockTime)
     // A short pause always follows a commit. During it, a validator that is late gets the blocks that the others have already made.
-    const leastMs = this.#parameters().blockIntervalMs - passedMs
+    const leastMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - passedMs
     const earliest = (this.#lastBegunAt ?? chain.committedAt()) + this.#intervalMs
     const waitMs = Math.max(leastMs, earliest - clock.monotonic(), hasWork() ? 0 : idleMs)
     if (waitMs > 0) {

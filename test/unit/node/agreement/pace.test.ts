@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { elections } from '../../../../ledger/index.ts'
 import { dueAt, intervalAfter, Pace } from '../../../../node/agreement/pace.ts'
-import { BLOCK_INTERVAL_MAX_MS } from '../../../../node/limits.ts'
+import { BLOCK_INTERVAL_MAX_MS, COMMIT_PAUSE_MS } from '../../../../node/limits.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger-builders.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node-chain.ts'
 
@@ -58,7 +58,8 @@ describe('the pace of blocks', () => {
   it('counts the interval from when the last height began, but pauses after each commit', async () => {
     for (const [tookMs, waitMs] of [
       [120, 180],
-      [290, 100],
+      [250, 50],
+      [330, COMMIT_PAUSE_MS],
     ] as const) {
       const { on, pace, works, waiting } = await aPace()
       waiting.isThere = true

@@ -12,12 +12,21 @@ const UTF_8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 const VALUES = Uint8Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(String.fromCharCode(code)))
 
+/** V8 keeps arrays up to this length among its objects. Reading their `buffer` moves them to separate memory, which costs far more than a copy. */
+const SHORT_BYTES = 64
+
 type Written = 'hex' | 'base64'
 const textOfNode = findTextOfNode()
 
 function findTextOfNode(): ((bytes: Uint8Array, as: Written) => string) | undefined {
-  const buffer = typeof Buffer === 'function' ? Buffer : undefined
-  return buffer && ((bytes, as) => buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString(as))
+  if (typeof Buffer !== 'function') return undefined
+  const [buffer, copy] = [Buffer, Buffer.alloc(SHORT_BYTES)]
+  return (bytes, as) => {
+    if (bytes.length > SHORT_BYTES)
+      return buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString(as)
+    copy.set(bytes)
+    return copy.toString(as, 0, bytes.length)
+  }
 }
 
 export function toHex(bytes: Uint8Array): string {

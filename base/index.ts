@@ -19,6 +19,7 @@ export {
   utf8,
 } from './bytes.ts'
 export { csvLine, plainCell } from './csv.ts'
+export { lazily } from './lazily.ts'
 export { type Present, present } from './present.ts'
 export { maxFaulty, quorum } from './quorum.ts'
 export { Budget, RecentMap } from './recent.ts'

@@ -5,6 +5,11 @@ import { assert } from './assert.ts'
 export class RecentMap<V> {
   readonly #capacity: number
   readonly #entries = new Map<string, V>()
+  /**
+   * Stands before the oldest key. It is kept from one removal to the next, because a new iterator would first pass the places of all removed keys. Other
+   * changes discard it, because V8 keeps all former tables of a map in memory for an iterator that does not advance.
+   */
+  #oldest: Iterator<string, undefined> | undefined
 
   constructor(capacity: number) {
     assert(capacity > 0, 'a memory holds something')
@@ -22,29 +27,27 @@ export class RecentMap<V> {
   /** Returns the value and marks the entry as recently used. */
   get(key: string): V | undefined {
     const value = this.#entries.get(key)
-    if (value !== undefined) {
-      this.#entries.delete(key)
-      this.#entries.set(key, value)
-    }
+    if (value !== undefined) this.set(key, value)
     return value
   }
 
   set(key: string, value: V): void {
-    this.#entries.delete(key)
+    this.delete(key)
     this.#entries.set(key, value)
     if (this.#entries.size > this.#capacity) {
-      const oldest = this.#entries.keys().next()
-      if (oldest.done !== true) this.#entries.delete(oldest.value)
+      this.#oldest ??= this.#entries.keys()
+      this.#entries.delete(this.#oldest.next().value!)
     }
     assert(this.#entries.size <= this.#capacity, 'a memory keeps its limit')
   }
 
   delete(key: string): void {
-    this.#entries.delete(key)
+    if (this.#entries.delete(key)) this.#oldest = undefined
   }
 
   clear(): void {
     this.#entries.clear()
+    this.#oldest = undefined
   }
 
   entries(): IterableIterator<[string, V]> {

@@ -9,7 +9,7 @@
  * So the length depends only on the election, and the choices of all voters have the same length (T35). Each value has only one encoding
  * (T05), because the decoder checks every offset and requires scalars below q.
  */
-import { fromUtf8, littleEndian, ok, type Refusal, type Result, refuse, utf8 } from '../base/index.ts'
+import { fromUtf8, lazily, littleEndian, ok, type Refusal, type Result, refuse, utf8 } from '../base/index.ts'
 import { ORDER, POINT_BYTES } from '../crypto/index.ts'
 import { MAX_BALLOT_BYTES, MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from './limits.ts'
 import type { Ballot, EncryptedAnswer, Proof } from './types.ts'
@@ -91,17 +91,16 @@ export function decodeBallot(bytes: Uint8Array): Result<Ballot, Refusal<'ballot-
   if (typeof answers === 'string') return refuse('ballot-malformed', answers)
   const signatureAt = ANSWERS_OFFSET_AT + 4
   if (!areReduced(view, signatureAt, 1)) return refuse('ballot-malformed', UNREDUCED)
-  const signature = madeOnce(() => readProof(view, signatureAt))
-  return ok({
-    uuid,
-    electionHash: bytes.slice(4, 4 + POINT_BYTES),
-    credential: bytes.slice(4 + POINT_BYTES, ANSWERS_OFFSET_AT),
-    answers,
-    get signature() {
-      return signature()
-    },
-  })
+  const electionHash = bytes.slice(4, 4 + POINT_BYTES)
+  const credential = bytes.slice(4 + POINT_BYTES, ANSWERS_OFFSET_AT)
+  const ballot = { uuid, electionHash, credential, answers }
+  return ok(withSignature(ballot, () => ({ signature: readProof(view, signatureAt) })))
 }
+
+const withSignature = lazily<Pick<Ballot, 'signature'>>('signature')
+type Proofs = Required<Omit<EncryptedAnswer, 'choices'>>
+const withProofs = lazily<Omit<Proofs, 'blankProof'>>('individualProofs', 'overallProof')
+const withBlankProofs = lazily<Proofs>('individualProofs', 'overallProof', 'blankProof')
 
 type Fault = typeof MISSHAPEN | typeof UNREDUCED
 const MISSHAPEN = 'the offsets or lengths of its answers are wrong'
@@ -150,30 +149,14 @@ function readAnswer({ bytes, view }: Source, from: number, to: number): Encrypte
     isReduced &&= areReduced(view, proofsAt, 2)
   }
   if (!isReduced) return UNREDUCED
-  const proofs = madeOnce(() => ({
-    individual: choices.map((_, i) => readProofs(view, choicesAt + i * CHOICE_BYTES + 2 * POINT_BYTES, 2)),
-    overall: readProofs(view, overallAt, overallCount),
-    blank: readProofs(view, blankAt, 2 * blankCount),
-  }))
-  const answer = {
-    choices,
-    get individualProofs() {
-      return proofs().individual
-    },
-    get overallProof() {
-      return proofs().overall
-    },
-  }
-  if (blankCount === 0) return answer
-  return Object.defineProperty(answer, 'blankProof', { enumerable: true, get: () => proofs().blank })
-}
-
-function madeOnce<T extends object>(make: () => T): () => T {
-  let made: T | undefined
-  return () => {
-    made ??= make()
-    return made
-  }
+  const proofs = (): Proofs => ({
+    individualProofs: choices.map((_, i) =>
+      readProofs(view, choicesAt + i * CHOICE_BYTES + 2 * POINT_BYTES, 2),
+    ),
+    overallProof: readProofs(view, overallAt, overallCount),
+    blankProof: readProofs(view, blankAt, 2 * blankCount),
+  })
+  return blankCount === 0 ? withProofs({ choices }, proofs) : withBlankProofs({ choices }, proofs)
 }
 
 /** The number of parts of a size between two offsets; undefined if it is not a whole number from 0 to the limit. */

@@ -15,7 +15,7 @@ export interface Decoded {
   readonly hash: Uint8Array
   readonly id: string
   /** What came with a ballot to speed up its verification (docs/accelerators.md). It is not part of the transaction. */
-  readonly accelerator?: Uint8Array
+  readonly accelerator?: Uint8Array | undefined
 }
 
 /** Finds an election by uuid. Ballot ids of a known election take less time to compute. */

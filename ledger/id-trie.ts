@@ -19,6 +19,8 @@ const WIDTH = 16
 const NIBBLES = 64
 const BUCKET_TAG: Uint8Array = utf8('psephos/id-bucket/1')
 const BRANCH_TAG: Uint8Array = utf8('psephos/id-branch/1')
+/** The hashed bytes of a bucket. All buckets share them, because allocating them takes longer than hashing them. */
+const BUCKET: Uint8Array = concat(BUCKET_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
 
 /** Fewer than sixteen marked positions. Their ids have the same beginning. */
 type Bucket = readonly number[]
@@ -138,7 +140,8 @@ function nodeHash(node: TrieNode | undefined, idAt: IdAt): Uint8Array {
 }
 
 function bucketHash(ids: readonly Uint8Array[]): Uint8Array {
-  return sha256(concat(BUCKET_TAG, ...ids))
+  for (const [i, id] of ids.entries()) BUCKET.set(id, BUCKET_TAG.length + i * ROOT_BYTES)
+  return sha256(BUCKET.subarray(0, BUCKET_TAG.length + ids.length * ROOT_BYTES))
 }
 
 function contentOf(branch: Branch, idAt: IdAt): Uint8Array {

@@ -5,28 +5,25 @@
  *
  * A long list takes about 60 bytes a value (`npm run bench -- storage`). A tree down to the single values took 190.
  */
-import { digest64Into, hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
+import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../base/index.ts'
-import { lengthChunk, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
+import { hashPair, lengthChunk, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
 /** Levels of the tree below a page's root. */
 const PAGE_DEPTH = 5
-/** Buffers for hashing a page: one for each level above the values, the lowest level first. */
-const LEVELS: readonly Uint8Array[] = Array.from(
-  { length: PAGE_DEPTH },
-  (_, level) => new Uint8Array(2 ** (PAGE_DEPTH - 1 - level) * ROOT_BYTES),
-)
+/** Nodes that are hashed in one call. Many at once are faster, because the library then uses vector instructions. */
+const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
 /** Indexes are split with 32-bit operations, which a greater depth would exceed. */
 const MAX_DEPTH = 31
 
 interface Page {
   readonly bytes: Uint8Array
-  root?: Uint8Array
+  root: Uint8Array | undefined
 }
 interface Branch {
   readonly left: Tree
   readonly right: Tree
-  root?: Uint8Array
+  root: Uint8Array | undefined
 }
 /** Undefined stands for zeros only. */
 type Tree = Page | Branch | undefined
@@ -58,7 +55,7 @@ export function listFrom(
     if (level > PAGE_DEPTH) {
       const left = built(level - 1, start)
       const right = built(level - 1, start + 2 ** (level - 1))
-      return left === undefined && right === undefined ? undefined : { left, right }
+      return left === undefined && right === undefined ? undefined : { left, right, root: undefined }
     }
     let bytes: Uint8Array | undefined
     for (let index = start; index < Math.min(length, start + 2 ** level); index++) {
@@ -67,7 +64,7 @@ export function listFrom(
       bytes ??= new Uint8Array(2 ** level * ROOT_BYTES)
       setIn(bytes, index - start, found)
     }
-    return bytes === undefined ? undefined : { bytes }
+    return bytes === undefined ? undefined : { bytes, root: undefined }
   }
   return { depth, length, tree: built(depth, 0) }
 }
@@ -83,18 +80,16 @@ export function valueAt(list: ListTree, index: number): Uint8Array {
 /** The value at an index without a copy. Callers must not change it. It keeps its whole page in memory, so use it only for a short time. */
 export function viewAt(list: ListTree, index: number): Uint8Array {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
-  const { page, level } = pageAt(list, index)
-  const at = (index % 2 ** level) * ROOT_BYTES
-  return page === undefined ? ZERO_ROOT : page.bytes.subarray(at, at + ROOT_BYTES)
+  let { tree, depth: level } = list
+  while (level > PAGE_DEPTH && tree !== undefined) tree = childOf(tree as Branch, index, --level)
+  if (tree === undefined) return ZERO_ROOT
+  const at = placeIn(level, index) * ROOT_BYTES
+  return (tree as Page).bytes.subarray(at, at + ROOT_BYTES)
 }
 
-function pageAt(list: ListTree, index: number): { readonly page: Page | undefined; readonly level: number } {
-  let { tree, depth: level } = list
-  while (level > PAGE_DEPTH) {
-    level -= 1
-    if (tree !== undefined) tree = childOf(tree as Branch, index, level)
-  }
-  return { page: tree as Page | undefined, level }
+/** The place of a value in its page, which has this many levels. */
+function placeIn(level: number, index: number): number {
+  return index & ((1 << level) - 1)
 }
 
 function childOf(branch: Branch, index: number, level: number): Tree {
@@ -114,23 +109,24 @@ export function withValues(list: ListTree, changes: Changes): ListTree {
   const [first, last] = [changes[0], changes.at(-1)]
   if (first === undefined || last === undefined) return list
   assert(first[0] >= 0 && last[0] < list.length, 'an index lies inside its list')
-  return { ...list, tree: replaced(list.tree, list.depth, changes) }
+  return { ...list, tree: replaced(list.tree, list.depth, changes, 0, changes.length) }
 }
 
-function replaced(tree: Tree, level: number, changes: Changes): Tree {
-  if (changes.length === 0) return tree
+/** Applies the changes from `from` up to `to`. */
+function replaced(tree: Tree, level: number, changes: Changes, from: number, to: number): Tree {
+  if (from === to) return tree
   if (level <= PAGE_DEPTH) {
-    const page = tree as Page | undefined
-    const bytes = page === undefined ? new Uint8Array(2 ** level * ROOT_BYTES) : page.bytes.slice()
-    for (const [index, value] of changes) setIn(bytes, index % 2 ** level, value)
-    return { bytes }
+    const bytes = (tree as Page | undefined)?.bytes.slice() ?? new Uint8Array(ROOT_BYTES << level)
+    for (let i = from; i < to; i++) setIn(bytes, placeIn(level, changes[i]![0]), changes[i]![1])
+    return { bytes, root: undefined }
   }
-  const { left, right } = (tree as Branch | undefined) ?? { left: undefined, right: undefined }
-  const middle = changes.findIndex(([index]) => isRight(index, level - 1))
-  const split = middle < 0 ? changes.length : middle
+  const branch = tree as Branch | undefined
+  let split = from
+  while (split < to && !isRight(changes[split]![0], level - 1)) split++
   return {
-    left: replaced(left, level - 1, changes.slice(0, split)),
-    right: replaced(right, level - 1, changes.slice(split)),
+    left: replaced(branch?.left, level - 1, changes, from, split),
+    right: replaced(branch?.right, level - 1, changes, split, to),
+    root: undefined,
   }
 }
 
@@ -159,33 +155,48 @@ export function* valuesOf(list: ListTree): IterableIterator<Uint8Array> {
 
 /** SSZ `hash_tree_root` of the list. */
 export function listRoot(list: ListTree): Uint8Array {
-  return parentOf(rootOf(list.tree, list.depth), lengthChunk(list.length))
+  return hashPair(rootOf(list.tree, list.depth), lengthChunk(list.length))
 }
 
 function rootOf(tree: Tree, level: number): Uint8Array {
   if (tree === undefined) return zeroHash(level)
-  tree.root ??=
-    level > PAGE_DEPTH
-      ? parentOf(rootOf((tree as Branch).left, level - 1), rootOf((tree as Branch).right, level - 1))
-      : pageRoot(tree as Page)
-  return tree.root
+  if (tree.root === undefined) addRoots([tree], level)
+  return tree.root!
 }
 
-/** Allocates its own bytes. The library's results are views into a pool of 8 kB, which a stored root would keep in memory. */
-function parentOf(left: Uint8Array, right: Uint8Array): Uint8Array {
-  const parent = new Uint8Array(ROOT_BYTES)
-  digest64Into(left, right, parent)
-  return parent
-}
-
-function pageRoot({ bytes }: Page): Uint8Array {
-  let nodes = bytes
-  for (const above of LEVELS) {
-    if (above.length >= nodes.length) continue
-    hashInto(nodes, above)
-    nodes = above
+/** Computes the roots of nodes of one level, after the missing roots below them. */
+function addRoots(nodes: readonly (Page | Branch)[], level: number): void {
+  if (level <= PAGE_DEPTH) {
+    hashEach(nodes as readonly Page[], level, ({ bytes }, at) => HASHED.set(bytes, at))
+    return
   }
-  return nodes.slice()
+  const below: (Page | Branch)[] = []
+  for (const { left, right } of nodes as readonly Branch[]) {
+    if (left !== undefined && left.root === undefined) below.push(left)
+    if (right !== undefined && right.root === undefined) below.push(right)
+  }
+  if (below.length > 0) addRoots(below, level - 1)
+  hashEach(nodes as readonly Branch[], 1, ({ left, right }, at) => {
+    HASHED.set(rootOf(left, level - 1), at)
+    HASHED.set(rootOf(right, level - 1), at + ROOT_BYTES)
+  })
+}
+
+/** Gives each node the root of its 2^levels leaves, which `write` puts into `HASHED`. */
+function hashEach<N extends Page | Branch>(
+  nodes: readonly N[],
+  levels: number,
+  write: (node: N, at: number) => void,
+): void {
+  const width = ROOT_BYTES << levels
+  for (let first = 0; first < nodes.length; first += HASHED.length / width) {
+    const count = Math.min(HASHED.length / width, nodes.length - first)
+    for (let i = 0; i < count; i++) write(nodes[first + i]!, i * width)
+    for (let bytes = count * width; bytes > count * ROOT_BYTES; bytes /= 2)
+      hashInto(HASHED.subarray(0, bytes), HASHED.subarray(0, bytes / 2))
+    for (let i = 0; i < count; i++)
+      nodes[first + i]!.root = HASHED.slice(i * ROOT_BYTES, (i + 1) * ROOT_BYTES)
+  }
 }
 
 /** The branch from a value to {@link listRoot}: siblings from the leaf up, then the length chunk. */
@@ -200,7 +211,7 @@ export function listBranch(list: ListTree, index: number): readonly Uint8Array[]
     tree = branch && childOf(branch, index, level)
   }
   const page = tree as Page | undefined
-  return [...pageBranch(page, index % 2 ** level, level), ...above.reverse(), lengthChunk(list.length)]
+  return [...pageBranch(page, placeIn(level, index), level), ...above.reverse(), lengthChunk(list.length)]
 }
 
 function pageBranch(page: Page | undefined, place: number, level: number): readonly Uint8Array[] {

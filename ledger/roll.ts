@@ -2,7 +2,7 @@
  * The accepted roll. It keeps the chunks as they were published, with flat entries in the order of Belenios' list (`compareCredentials`).
  * So a place on the roll is a line of that list. The roll never changes, so all versions of the state share it.
  *
- * The Merkle tree is stored only above groups of entries, which takes 44 bytes a voter in total. A branch hashes one group again.
+ * The Merkle tree is stored only above groups of entries, which takes 45 bytes a voter in total. A branch hashes one group again.
  *
  * The root is the SSZ root of List[RollEntry{credential: Bytes32, weight: uint64}, 2^20].
  */
@@ -19,6 +19,8 @@ const CREDENTIAL_BYTES = 32
 const GROUP_DEPTH = 4
 const GROUP_ENTRIES: number = 2 ** GROUP_DEPTH
 const GROUPS: number = CHUNK_ENTRIES / GROUP_ENTRIES
+/** Average number of entries among which a search begins. Each step of a search through the whole roll would wait for the memory. */
+const SECTION_ENTRIES = 4
 
 /** A chunk of a roll with its part of the Merkle tree; immutable. */
 export interface HashedChunk {
@@ -36,6 +38,8 @@ export interface Roll {
   /** The tree above the chunks. tops[0] has their roots, and each further element has the parents of the one before. The last element has one node. */
   readonly tops: readonly Uint8Array[]
   readonly root: Uint8Array
+  /** By {@link sectionOf}: the first place in this or a later section. The last element is the number of voters. */
+  readonly sections: Uint32Array
 }
 
 export function flatEntries(entries: readonly RollEntry[]): Uint8Array {
@@ -116,14 +120,30 @@ function compareAt(roll: Roll, place: number, credential: Uint8Array): number {
 
 /** The first place whose credential does not sort before this one (32 bytes). If there is none, the number of voters. */
 export function placeFor(roll: Roll, credential: Uint8Array): number {
-  let low = 0
-  let high = roll.voters
+  const section = sectionOf(credential, 0, roll.sections.length - 1)
+  let low = roll.sections[section]!
+  let high = roll.sections[section + 1]!
   while (low < high) {
     const middle = (low + high) >>> 1
     if (compareAt(roll, middle, credential) < 0) low = middle + 1
     else high = middle
   }
   return low
+}
+
+/** Divides all possible credentials into `count` sections of equal width, by the three bytes that sort first. */
+function sectionOf(bytes: Uint8Array, at: number, count: number): number {
+  const last = at + CREDENTIAL_BYTES - 1
+  return Math.floor((((bytes[last]! << 16) | (bytes[last - 1]! << 8) | bytes[last - 2]!) * count) / 0x1000000)
+}
+
+function sectionsOf(chunks: readonly HashedChunk[], voters: number): Uint32Array {
+  const count = Math.ceil(voters / SECTION_ENTRIES)
+  const sections = new Uint32Array(count + 1)
+  for (const { bytes } of chunks)
+    for (let at = 0; at < bytes.length; at += ENTRY_BYTES) sections[sectionOf(bytes, at, count) + 1]! += 1
+  for (let section = 1; section <= count; section++) sections[section]! += sections[section - 1]!
+  return sections
 }
 
 export function hashedChunk(bytes: Uint8Array): HashedChunk {
@@ -149,7 +169,7 @@ export function buildRoll(chunks: readonly HashedChunk[]): Roll {
   for (let depth = CHUNK_DEPTH; depth < ROLL_DEPTH; depth++) tops.push(parents(tops.at(-1)!, depth))
   const root = hashPair(tops.at(-1)!, lengthChunk(voters))
   const totalWeight = chunks.reduce((sum, { bytes }) => sum + sumOfWeights(bytes), 0n)
-  return { voters, totalWeight, chunks, tops, root }
+  return { voters, totalWeight, chunks, tops, root, sections: sectionsOf(chunks, voters) }
 }
 
 function sumOfWeights(bytes: Uint8Array): bigint {

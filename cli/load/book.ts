@@ -3,7 +3,7 @@
  *
  * The hash of its encoding identifies a ballot in blocks, because each ballot has only one encoding.
  */
-import { assert, sha256, toHex } from '../../base/index.ts'
+import { assert, sha256Hex } from '../../base/index.ts'
 import type { FinalisedBlock } from '../../client/index.ts'
 import type { OfferedTransaction, SubmitOutcome } from '../../network/index.ts'
 export interface NoticedBlock {
@@ -147,7 +147,7 @@ function never(count: number): Float64Array {
 }
 
 function hashOf(bytes: Uint8Array): string {
-  return toHex(sha256(bytes))
+  return sha256Hex(bytes)
 }
 
 /** Times are in milliseconds of the load's clock. */

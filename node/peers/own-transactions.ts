@@ -84,7 +84,7 @@ export class OwnTransactions {
     const size = bytes.length + (accelerator?.length ?? 0)
     if (this.#batchBytes + size > MAX_GOSSIP_BATCH_BYTES) this.flush()
     this.#isRepeated ||= isRepeated
-    this.#batch.push(accelerator === undefined ? { bytes } : { bytes, accelerator })
+    this.#batch.push({ bytes, accelerator })
     this.#batchBytes += size
     if (this.#batch.length >= MAX_GOSSIP_BATCH_TRANSACTIONS) {
       this.flush()

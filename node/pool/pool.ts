@@ -207,13 +207,13 @@ export class Pool {
     const most = transaction.kind === 'evidence' ? MAX_POOL_EVIDENCE : MAX_POOL_PER_SLOT
     if (slot !== undefined && (this.#perSlot.get(slot) ?? 0) >= most)
       return { code: 'busy', detail: 'others for the same purpose wait for a block' }
-    const entry = { ...decoded, isOurs, slot }
-    const arrived = accelerator === undefined ? entry : { ...entry, accelerator }
-    const one: Arriving = { entry: arrived, state: this.#chain.state() }
+    // Names each field, because V8 is slow to add fields to a copy that `...` has made.
+    const entry: PoolEntry = { transaction, bytes, hash: decoded.hash, id, isOurs, slot, accelerator }
+    const one: Arriving = { entry, state: this.#chain.state(), settled: undefined, outcome: undefined }
     this.#arriving.set(id, one)
     this.#arrivingBytes += bytes.length
-    this.#count(arrived, 1)
-    this.#elections.countArriving(arrived, 1)
+    this.#count(entry, 1)
+    this.#elections.countArriving(entry, 1)
     arriving.push(one)
     return one
   }
@@ -242,7 +242,7 @@ export class Pool {
     if (fault !== undefined && isNeverValid(fault.code)) this.#refused.set(entry.id, fault)
     const hasMoved = this.#chain.state() !== state
     const refused = fault ?? this.#known(entry.id) ?? (hasMoved ? this.#refusal(entry) : undefined)
-    if (refused === undefined) this.#take(accelerator === 'right' ? entry : withAccelerator(entry, made))
+    if (refused === undefined) this.#take(accelerator === 'right' ? entry : { ...entry, accelerator: made })
     const outcome = refused ?? TAKEN
     if (accelerator !== 'wrong') return outcome
     if (from !== undefined) this.#budget.take(from, WRONG_ACCELERATOR_TRANSACTIONS, this.#clock.monotonic())
@@ -318,10 +318,6 @@ const BUSY: PoolOutcome = { code: 'busy', detail: 'the pool, or the share of thi
 const TAKEN: PoolOutcome = { code: 'accepted', detail: 'waiting for a block' }
 const KNOWN: PoolOutcome = { code: 'known', detail: 'waiting for a block' }
 
-function withAccelerator({ accelerator: _, ...entry }: PoolEntry, made: Uint8Array | undefined): PoolEntry {
-  return made === undefined ? entry : { ...entry, accelerator: made }
-}
-
 /** An outcome that is clear at once, a transaction that is being verified, or another copy of one. */
 type Received = PoolOutcome | Arriving | { readonly repeats: Arriving }
 
@@ -342,7 +338,7 @@ interface Arriving {
   /** The head's state when the ledger's cheap checks passed. */
   readonly state: State
   /** Set when the verification begins; resolves when it is over. */
-  settled?: Promise<void>
+  settled: Promise<void> | undefined
   /** Set when the verification is over. */
-  outcome?: PoolOutcome
+  outcome: PoolOutcome | undefined
 }

@@ -77,15 +77,16 @@ async function verifyBallots(
     const election = beleniosElection(state, entry.transaction.ballot.uuid)
     assert(election !== undefined, 'the pool has checked that the election is open')
     // The first node to gossip a ballot adds an accelerator, so that the others can verify it faster.
-    return { ...ballotJob(election, entry, entry.accelerator), wantsAccelerator: entry.isOurs }
+    return ballotJob(election, entry, entry.accelerator, entry.isOurs)
   })
   const outcomes = await verifier.verify(jobs, 'normal')
   if (outcomes === 'busy') return entries.map(() => BUSY)
-  return outcomes.map(({ verdict, ...beside }, index) => {
+  return outcomes.map((outcome, index) => {
+    const { verdict } = outcome
     if (verdict.ok) chain.rememberVerified(jobs[index]!.id)
-    if (verdict.ok) return beside
+    if (verdict.ok) return outcome
     const { code, detail } = verdict.error
-    return { ...beside, fault: { code: 'ballot-invalid', detail: `${code}: ${detail}` } }
+    return { ...outcome, fault: { code: 'ballot-invalid', detail: `${code}: ${detail}` } }
   })
 }
 

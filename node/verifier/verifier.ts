@@ -13,7 +13,7 @@ export interface BallotJob {
   readonly encoded: Uint8Array
   /** Hexadecimal. */
   readonly id: string
-  readonly accelerator?: Uint8Array
+  readonly accelerator?: Uint8Array | undefined
   /** Whether the verifier should make an accelerator if none came with the ballot. */
   readonly wantsAccelerator?: boolean
 }
@@ -22,10 +22,11 @@ export function ballotJob(
   election: AnyElection,
   { transaction, bytes, id }: Decoded,
   accelerator?: Uint8Array,
+  wantsAccelerator = false,
 ): BallotJob {
   assert(transaction.kind === 'ballot', 'only ballots are verified here')
-  const job = { election, ballot: transaction.ballot, encoded: encodedBallot(bytes), id }
-  return accelerator === undefined ? job : { ...job, accelerator }
+  const encoded = encodedBallot(bytes)
+  return { election, ballot: transaction.ballot, encoded, id, accelerator, wantsAccelerator }
 }
 
 /** `urgent` jobs block a proposal: they go before all others and are never refused. `background` jobs run only when there are no others. */

@@ -41,7 +41,7 @@ interface Reading {
   readonly logBytes: number
 }
 
-export async function days({ scale, validators }: Size): Promise<void> {
+export async function days({ scale, validators = 4 }: Size): Promise<void> {
   // As the daemons do.
   await hashNatively()
   const blocks = Math.max(300, Math.round(BLOCKS * scale))

@@ -18,6 +18,7 @@ import { topicName } from './names.ts'
 import { TOPIC_LIMITS } from './protocols.ts'
 import { type GossipHandler, NetworkError, type PeerName, type Topic, type Verdict } from './types.ts'
 import { createVerdictQueue } from './verdict-queue.ts'
+import { type Sending, sendVotesFirst } from './votes-first.ts'
 
 /** The id of a message: a hash of topic and content, so that no two messages share an id. */
 export function messageId(topic: string, payload: Uint8Array): Uint8Array {
@@ -115,7 +116,7 @@ function gossipOptions(
 }
 
 /** Members of gossipsub's class that are missing from its published interface. */
-export interface Validating {
+export interface Validating extends Sending {
   reportMessageValidationResult(id: string, from: PeerName, result: TopicValidatorResult): void
   readonly seenCache: Memory
   readonly backoff: Memory
@@ -175,6 +176,8 @@ export function createGossip(
   let isStarted = false
   let endLooks = (): void => undefined
   const forwarding = new Set<ReturnType<typeof setTimeout>>()
+
+  sendVotesFirst(pubsub, topicName(networkId, 'transactions'))
 
   const report = (id: string, from: PeerName, verdict: Verdict): void => {
     if (isStarted) pubsub.reportMessageValidationResult(id, from, RESULTS[verdict])

@@ -122,7 +122,7 @@ export const MAX_STATEMENT_BYTES = 128
 // ---- gossip --------------------------------------------------------------------------------------------------------------------
 /** One gossip frame. It carries several messages in the answer to an IWANT request. A peer that exceeds it loses its connection for a moment. */
 export const MAX_GOSSIP_FRAME_BYTES: number = 16 * MIB
-/** Gossip that waits for a slow peer. Above this the peer is disconnected, and starts with empty buffers when it comes back. */
+/** Gossip that waits for a slow peer. Further batches are dropped. If other messages exceed it, the peer is disconnected, and starts with empty buffers when it comes back. */
 export const MAX_GOSSIP_OUTBOUND_BYTES: number = 32 * MIB
 /** The target number of peers in a mesh. If there are no more peers than this, everyone gets each message at the first hop. */
 export const MESH_PEERS = 8
@@ -142,6 +142,17 @@ export const ANNOUNCED_BYTES = 1024
  * between continents that they have it. Without the wait, each of four validators 100 ms apart gets each ballot three times.
  */
 export const FORWARD_DELAY_MS = 300
+/** How many of its round trips to a peer a node then still waits. On a connection that loses packets, the notes come later. */
+export const FORWARD_ROUND_TRIPS = 2
+/** Unconfirmed bytes of batches on a new connection, and on the slowest one: what Reno carries in one round trip with 1 % loss. */
+export const FIRST_WINDOW_BYTES: number = 64 * KIB
+export const MIN_WINDOW_BYTES: number = 16 * KIB
+/** How long a vote may wait behind batches, beyond one round trip. A shorter time would take the pauses of a busy peer for a slow connection. */
+export const QUEUE_DELAY_MS = 250
+/** How long a node's own batch waits for a slow connection. By then, its transactions are final or were gossiped again. */
+export const OWN_BATCH_LIFETIME_MS = 10_000
+/** The same for a forwarded batch. Gossipsub remembers only for 5 s that a peer has it. */
+export const FORWARDED_BATCH_LIFETIME_MS = 4_000
 /** How long a repeated message is recognised: longer than gossipsub offers it (3 s), and short enough to repeat it to a peer that came back. */
 export const SEEN_MS = 15_000
 /** The time after which a missing verdict counts as `ignore`. Gossipsub forgets the message after 5 s anyway. */

@@ -27,8 +27,9 @@ export interface OwnTransactionsDependencies {
   readonly publish: Publish
 }
 
-/** When a transaction was last sent, and how long the node then waits before it sends it again. */
+/** When a transaction was first and last sent, and how long the node then waits before it sends it again. */
 interface Offered {
+  readonly firstAt: number
   readonly at: number
   readonly pauseMs: number
 }
@@ -78,9 +79,10 @@ export class OwnTransactions {
   #gather({ id, bytes, accelerator }: PoolEntry, isRepeated: boolean): void {
     const { clock } = this.#dependencies
     const now = clock.monotonic()
-    const pauseMs = isRepeated ? 2 * (this.#offered.get(id)?.pauseMs ?? 0) : REPUBLISH_AFTER_MS
+    const before = isRepeated ? this.#offered.get(id) : undefined
+    const pauseMs = before ? Math.min(2 * before.pauseMs, REPUBLISH_PAUSE_MAX_MS) : REPUBLISH_AFTER_MS
     this.#offered.delete(id)
-    this.#offered.set(id, { at: now, pauseMs: Math.min(pauseMs, REPUBLISH_PAUSE_MAX_MS) })
+    this.#offered.set(id, { firstAt: before?.firstAt ?? now, at: now, pauseMs })
     const size = bytes.length + (accelerator?.length ?? 0)
     if (this.#batchBytes + size > MAX_GOSSIP_BATCH_BYTES) this.flush()
     this.#isRepeated ||= isRepeated
@@ -109,20 +111,26 @@ export class OwnTransactions {
 
   /**
    * Sends transactions again that are not final after a while, because gossip may have lost them. Under overload, however, nothing is lost and all
-   * transactions wait. Sending all of them again would then reduce the network's capacity further. So the number is limited, the pause doubles each time,
-   * and the transactions that were sent longest ago come first.
+   * transactions wait. Sending them again would then reduce the network's capacity further. So while transactions become final, only those are sent again
+   * that a later one has overtaken. Their number is limited, the pause doubles each time, and the transactions that were sent longest ago come first.
    */
   #repeat(): void {
     const { clock, pool } = this.#dependencies
     const now = clock.monotonic()
-    const offered = this.#offered.size
-    for (const id of this.#offered.keys()) if (pool.get(id) === undefined) this.#offered.delete(id)
-    const settled = offered - this.#offered.size
+    let settled = 0
+    let newestSettledAt = Number.NEGATIVE_INFINITY
+    for (const [id, { firstAt }] of this.#offered) {
+      if (pool.get(id) !== undefined) continue
+      this.#offered.delete(id)
+      settled++
+      newestSettledAt = Math.max(newestSettledAt, firstAt)
+    }
     const most = Math.max(MIN_REPUBLISHED_TRANSACTIONS, Math.floor(settled / SETTLED_PER_REPUBLISHED))
     const due: PoolEntry[] = []
-    for (const [id, { at, pauseMs }] of this.#offered) {
+    for (const [id, { firstAt, at, pauseMs }] of this.#offered) {
       if (due.length >= Math.min(most, MAX_REPUBLISHED_TRANSACTIONS)) break
-      if (at + pauseMs <= now) due.push(pool.get(id)!)
+      const mayBeLost = settled === 0 || firstAt <= newestSettledAt
+      if (mayBeLost && at + pauseMs <= now) due.push(pool.get(id)!)
     }
     this.#repeats++
     for (const entry of due) this.#gather(entry, true)

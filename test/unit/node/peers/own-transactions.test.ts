@@ -144,15 +144,35 @@ describe("a node's own transactions on their way out", () => {
     outlet.ours.stop()
   })
 
-  it('are offered again in larger numbers if many become final, up to a limit', async () => {
+  it('are not offered again while earlier ones become final, but when that ends', async () => {
+    const outlet = anOutlet()
+    for (let name = 0; name < 4; name++) {
+      offer(outlet, 1)
+      await outlet.clock.advance(100)
+    }
+    outlet.sent.length = 0
+    for (const name of ['0', '1']) {
+      outlet.waiting.delete(name)
+      await outlet.clock.advance(REPUBLISH_AFTER_MS)
+    }
+    assert.deepEqual(outlet.sent, [])
+    await outlet.clock.advance(REPUBLISH_AFTER_MS)
+    assert.deepEqual(new Set(namesOf(outlet.sent)), new Set([2, 3]))
+    outlet.ours.stop()
+  })
+
+  it('are offered again in larger numbers if many later ones become final, up to a limit', async () => {
     for (const [settled, repeated] of [
       [200 * SETTLED_PER_REPUBLISHED, 200],
       [2 * MAX_REPUBLISHED_TRANSACTIONS * SETTLED_PER_REPUBLISHED, MAX_REPUBLISHED_TRANSACTIONS],
     ] as const) {
       const outlet = anOutlet()
-      offer(outlet, settled + 2 * MAX_REPUBLISHED_TRANSACTIONS)
-      await outlet.clock.advance(REPUBLISH_AFTER_MS - 1)
-      for (let name = 0; name < settled; name++) outlet.waiting.delete(`${name}`)
+      const overtaken = 2 * MAX_REPUBLISHED_TRANSACTIONS
+      offer(outlet, overtaken)
+      await outlet.clock.advance(1)
+      offer(outlet, settled)
+      await outlet.clock.advance(REPUBLISH_AFTER_MS - 2)
+      for (let name = overtaken; name < overtaken + settled; name++) outlet.waiting.delete(`${name}`)
       outlet.sent.length = 0
       await outlet.clock.advance(REPUBLISH_AFTER_MS)
       assert.equal(new Set(namesOf(outlet.sent)).size, repeated)

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert'
+import fc from 'fast-check'
 import { Budget, RecentMap } from '../../../base/index.ts'
 
 describe('a bounded memory', () => {
@@ -13,6 +14,23 @@ describe('a bounded memory', () => {
       [true, false, true],
     )
     assert.equal(memory.size, 2)
+  })
+
+  it('keeps the same keys as a list does, through any changes', () => {
+    const change = fc.tuple(fc.constantFrom('set', 'set', 'set', 'get', 'delete'), fc.nat(12).map(String))
+    fc.assert(
+      fc.property(fc.array(change, { minLength: 100, maxLength: 300 }), (changes) => {
+        const memory = new RecentMap<true>(5)
+        let list: readonly string[] = []
+        for (const [what, key] of changes) {
+          memory[what](key, true)
+          const others = list.filter((other) => other !== key)
+          const stays = what === 'set' || (what === 'get' && list.includes(key))
+          list = stays ? [...others, key].slice(-5) : others
+          assert.deepEqual([...new Map(memory.entries()).keys()], list)
+        }
+      }),
+    )
   })
 })
 

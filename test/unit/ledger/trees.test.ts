@@ -20,10 +20,19 @@ import {
   valueAt,
   valuesOf,
   withValue,
+  withValues,
   zeroList,
 } from '../../../ledger/list-tree.ts'
 import { isInList } from '../../../ledger/merkle.ts'
-import { buildRoll, flatEntries, hashedChunk, isOnRoll, placeOf, rollBranch } from '../../../ledger/roll.ts'
+import {
+  buildRoll,
+  flatEntries,
+  hashedChunk,
+  isOnRoll,
+  placeFor,
+  placeOf,
+  rollBranch,
+} from '../../../ledger/roll.ts'
 import { transactionsRoot } from '../../../ledger/transactions-root.ts'
 import { elementAt, elementsOf, emptyVector, withElement } from '../../../ledger/vector.ts'
 import { aRoll } from '../../support/ledger-builders.ts'
@@ -44,6 +53,18 @@ describe('a list tree', () => {
       if (length < 2 ** DEPTH) list = appended(list, value(length))
     }
     assert.throws(() => appended(list, value(0)), /not longer than its limit/)
+  })
+
+  it('has the SSZ root after more changes than are hashed at once', () => {
+    const [depth, length] = [16, 40_000]
+    const all = Array.from({ length }, () => new Uint8Array(32) as Uint8Array)
+    let list = zeroList(depth, length)
+    for (const step of [29, 997]) {
+      const changes = values(Math.floor(length / step)).map((one, i) => [i * step, one] as const)
+      for (const [index, one] of changes) all[index] = one
+      list = withValues(list, changes)
+      assert.equal(toHex(listRoot(list)), toHex(new ListCompositeType(BYTES32, 2 ** depth).hashTreeRoot(all)))
+    }
   })
 
   it('proves each of its values', () => {
@@ -224,6 +245,20 @@ describe('a roll', () => {
         assert.ok(isOnRoll(roll.root, many[place]!, place, rollBranch(roll, place)))
     }
     assert.throws(() => buildRoll(chunksOf(CHUNK_ENTRIES + 1).toReversed()), /full/)
+  })
+
+  it('finds the place of each credential, also if they crowd at one end', () => {
+    for (const top of [undefined, 0, 255]) {
+      const sorted = values(400)
+        .map((bytes, i) => (top === undefined || i % 10 === 0 ? bytes : bytes.fill(top, 29)))
+        .sort(compareCredentials)
+      const listed = sorted.filter((_, i) => i % 2 === 1).map((credential) => ({ credential, weight: 1n }))
+      const roll = buildRoll([hashedChunk(flatEntries(listed))])
+      for (const [i, credential] of sorted.entries()) {
+        assert.equal(placeFor(roll, credential), i >> 1)
+        assert.equal(placeOf(roll, credential), i % 2 === 1 ? i >> 1 : undefined)
+      }
+    }
   })
 
   it('finds and proves each of its entries, and nobody else', () => {

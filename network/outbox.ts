@@ -30,6 +30,8 @@ interface Waiting {
 /** The most by which one answer multiplies and divides the window. */
 const GROWTH = 4
 const SHRINKING = 2
+/** The most by which one answer raises the shortest round trip. */
+const LENGTHENING_MS = 50
 
 export class Outbox {
   readonly #dependencies: OutboxDependencies
@@ -94,7 +96,12 @@ export class Outbox {
   #takeForwarded(now: number): Parcel | undefined {
     const [first] = this.#forwarded
     if (first === undefined) return undefined
-    const waitMs = first.since + limits.FORWARD_ROUND_TRIPS * this.#usualMs - now
+    // After a stall, the usual round trip is too long until the next ping. Only batches that are sent cause one.
+    const delayMs = Math.min(
+      limits.FORWARD_ROUND_TRIPS * this.#usualMs,
+      limits.FORWARDED_BATCH_LIFETIME_MS / 2,
+    )
+    const waitMs = first.since + delayMs - now
     if (waitMs <= 0) return this.#take(this.#forwarded)
     this.#timer ??= this.#dependencies.setTimer(waitMs, () => {
       this.#timer = undefined
@@ -120,6 +127,8 @@ export class Outbox {
 
   #confirm(bytes: number, tookMs: number): void {
     this.#unconfirmedBytes -= bytes
+    // If answers are late even with the smallest window, the route may have become longer.
+    if (this.#windowBytes === limits.MIN_WINDOW_BYTES) this.#shortestMs += LENGTHENING_MS
     this.#shortestMs = Math.min(this.#shortestMs, tookMs)
     this.#usualMs = (this.#usualMs + tookMs) / 2
     const ratio = (2 * this.#shortestMs + limits.QUEUE_DELAY_MS) / Math.max(1, tookMs)

@@ -36,7 +36,13 @@ interface OutboundStream {
 
 interface Connection {
   readonly streams: readonly object[]
-  readonly muxer: { ping(): Promise<unknown> }
+  readonly muxer: Muxer
+}
+
+interface Muxer {
+  readonly activePing: unknown
+  /** Joins the ping that is under way, if there is one. */
+  ping(): Promise<unknown>
 }
 
 /** Changes how a gossipsub service sends the messages of a topic. */
@@ -47,7 +53,7 @@ export function sendVotesFirst(pubsub: Sending, topic: string): void {
   const outboxOf = remembered(({ rawStream }: OutboundStream) => {
     const connections = pubsub.components.connectionManager.getConnections()
     const connection = connections.find(({ streams }) => streams.includes(rawStream))
-    const ping = async (): Promise<unknown> => connection?.muxer.ping()
+    const ping = async (): Promise<unknown> => connection && pingAnew(connection.muxer)
     return new Outbox({ ping, now: monotonic, setTimer: backgroundTimer })
   })
   const batchIn = ({ messages, control }: Rpc): Message | undefined =>
@@ -75,6 +81,12 @@ export function sendVotesFirst(pubsub: Sending, topic: string): void {
     outboxOf(stream).forward(parcelOf(peer, rpc, batch))
     return true
   }
+}
+
+/** Waits for a ping of its own. One that yamux sent earlier would confirm too much, and seem too fast. */
+async function pingAnew(muxer: Muxer): Promise<void> {
+  while (muxer.activePing !== undefined) await muxer.ping()
+  await muxer.ping()
 }
 
 /** A timer that does not keep the process of a stopped host alive. */

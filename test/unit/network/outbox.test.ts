@@ -13,6 +13,7 @@ interface Line {
   /** The names of the batches that were sent. */
   readonly sent: readonly string[]
   bytesPerMs: number
+  roundTripMs: number
   batch(name: string, bytes?: number): Parcel
   /** How long a vote would now wait behind batches. */
   waitMs(): number
@@ -24,8 +25,7 @@ async function aLine(bytesPerMs: number, isAnswering = true): Promise<Line> {
   let freeAt = 0
   const waitMs = (): number => Math.max(0, freeAt - clock.now())
   const ping = (): Promise<void> =>
-    new Promise((resolve) => isAnswering && clock.setTimer(waitMs() + ROUND_TRIP_MS, resolve))
-  const outbox = new Outbox({ ping, now: clock.monotonic, setTimer: clock.setTimer })
+    new Promise((resolve) => isAnswering && clock.setTimer(waitMs() + line.roundTripMs, resolve))
   const batch = (name: string, bytes = BATCH_BYTES): Parcel => ({
     bytes,
     send: () => {
@@ -34,9 +34,10 @@ async function aLine(bytesPerMs: number, isAnswering = true): Promise<Line> {
       return true
     },
   })
-  const line = { clock, outbox, sent, bytesPerMs, batch, waitMs }
+  const line = { clock, sent, bytesPerMs, roundTripMs: ROUND_TRIP_MS, batch, waitMs }
+  const outbox = new Outbox({ ping, now: clock.monotonic, setTimer: clock.setTimer })
   await clock.advance(ROUND_TRIP_MS)
-  return line
+  return Object.assign(line, { outbox })
 }
 
 /** Publishes batches every 100 ms. Returns the longest time that a vote would have waited. */
@@ -96,6 +97,24 @@ describe('the outbox for a peer', () => {
     assert.deepEqual(sent, ['own', 'forwarded'])
   })
 
+  it('still forwards batches after a long stall', async () => {
+    const { outbox, batch, sent, clock } = await aLine(1)
+    outbox.publish(batch('stalled', limits.FIRST_WINDOW_BYTES))
+    await clock.advance(2 * limits.FIRST_WINDOW_BYTES)
+    outbox.forward(batch('forwarded'))
+    await clock.advance(limits.FORWARDED_BATCH_LIFETIME_MS)
+    assert.deepEqual(sent, ['stalled', 'forwarded'])
+  })
+
+  it('opens its window again after the route has become longer', async () => {
+    const line = await aLine(5000)
+    line.roundTripMs = 5 * ROUND_TRIP_MS
+    await publish(line, 2, 60)
+    const before = line.sent.length
+    await publish(line, 2, 10)
+    assert.ok(line.sent.length - before >= 2 * 100, `${line.sent.length - before} of 200 batches were sent`)
+  })
+
   it('does not count a batch that the peer already has', async () => {
     const { outbox, batch, sent } = await aLine(1000)
     outbox.publish({ bytes: limits.FIRST_WINDOW_BYTES, send: () => false })
@@ -110,7 +129,6 @@ describe('the outbox for a peer', () => {
     it(`drops a batch to ${kind} that has waited longer than ${lifetimeMs} ms`, async () => {
       const { outbox, batch, sent, clock } = await aLine(1024)
       const blockedMs = lifetimeMs + 1
-      // The measured round trip then is so long that only own batches still leave in time.
       outbox.publish(batch('long', 1024 * (blockedMs - ROUND_TRIP_MS)))
       outbox[kind](batch('too old'))
       await clock.advance(1)

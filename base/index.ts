@@ -18,6 +18,7 @@ export {
   toHex,
   utf8,
 } from './bytes.ts'
+export { changed } from './changed.ts'
 export { csvLine, plainCell } from './csv.ts'
 export { lazily } from './lazily.ts'
 export { type Present, present } from './present.ts'

@@ -3,7 +3,7 @@
  * disk before they answer. etcd replicates what it is given; the daemons also verify each ballot, and need no trust in each other.
  *
  * etcd's own measurement makes the load (`etcdctl check perf --load=l`: 60 s, at most 8,000 writes a second). Ballots are due at a fixed rate (`--rate`)
- * for `--seconds`, like in `network`. Needs Debian's packages etcd-server and etcd-client.
+ * for `--seconds`, like in `network`, after a warm-up at a lower rate. Each ballot has randomness of its own (`kept-network.ts`). Needs Debian's packages etcd-server and etcd-client.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -11,32 +11,59 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
+import { ballotsNeeded, type LoadOutcome } from '../cli/load/run.ts'
 import { freePorts } from '../cli/ports.ts'
-import { cast, withDaemons } from './daemons.ts'
-import { withNetwork } from './made-network.ts'
+import { cast, costsOf, withDaemons } from './daemons.ts'
+import { withKeptNetwork } from './kept-network.ts'
 import { type Options, progress, type Report } from './report.ts'
 
 const execute = promisify(execFile)
 const MEMBERS = 3
-const VALIDATORS = 4
-const WARM_UP_S = 8
+/** Seconds in which V8 compiles the daemons' code, and the share of the rate meanwhile. */
+const WARM_UP_S = 25
+const WARM_UP_RATE: number = 2 / 3
+/** Seconds at the whole rate before the measurement, until blocks have their size. */
+const LEAD_S = 3
+/** The daemons get this many times as much as etcd has committed, if that is more than `--rate`, but at most `MOST_RATE` times `--rate`. */
+const ABOVE_ETCD = 1.02
+const MOST_RATE = 1.15
 const READY_TRIES = 60
 
 /** Prints `network-vs-etcd.*`. */
-export async function run(report: Report, { rate, seconds }: Options): Promise<void> {
-  const writes = await withEtcd(writesPerSecond)
-  const spare = rate * (seconds + WARM_UP_S)
-  await withNetwork({ validators: VALIDATORS, spare }, (network) =>
-    withDaemons(network, async (daemons) => {
-      progress(`${rate} ballots a second for ${WARM_UP_S} + ${seconds} s`)
-      const load = { ballots: network.spare, rate, seconds, warmUp: WARM_UP_S }
-      const { window, fates } = await cast(daemons, load)
+export async function run(report: Report, { rate: least, seconds }: Options): Promise<void> {
+  const most = Math.ceil(MOST_RATE * least)
+  const warming = { rate: Math.ceil(WARM_UP_RATE * least), seconds: WARM_UP_S, warmUp: 0 }
+  const first = ballotsNeeded(warming)
+  await withKeptNetwork(first + ballotsNeeded({ rate: most, seconds, warmUp: LEAD_S }), async (network) => {
+    const writes = await withEtcd(writesPerSecond)
+    const rate = Math.min(most, Math.max(least, Math.ceil(ABOVE_ETCD * writes)))
+    await withDaemons(network, async (daemons) => {
+      progress(
+        `${warming.rate} ballots a second for ${WARM_UP_S} s, then ${rate} for ${LEAD_S} + ${seconds} s`,
+      )
+      const warmed = await cast(daemons, { ...warming, ballots: network.spare })
+      const load = { ballots: network.spare.slice(first), rate, seconds, warmUp: LEAD_S }
+      let outcome: LoadOutcome | undefined
+      const { cpuMs } = await costsOf([...daemons.pids, process.pid], async () => {
+        outcome = await cast(daemons, load)
+      })
+      const { window, fates } = outcome!
       report('network-vs-etcd.rate', window.finalisedPerSecond, 'a second', {
         against: ["etcd's writes", writes],
-        note: `p95 ${Math.round(window.fromDue.p95 ?? Number.NaN)} ms, ${fates.lost} lost`,
+        note: `${window.finalisedPerSecond.toFixed(0)} of ${rate} that were due each second`,
       })
-    }),
-  )
+      report('network-vs-etcd.p95', window.fromDue.p95 ?? Number.NaN, 'ms', {
+        note: 'from when a ballot was due until a certified block with it was read',
+      })
+      const missing = [warmed.fates, fates].reduce((sum, one) => sum + one.offered - one.finalised, 0)
+      report('network-vs-etcd.lost', missing, 'ballots', { note: `of ${first + fates.offered}` })
+      const each = cpuMs.map((ms) => ms / fates.offered)
+      const client = each.pop()!
+      report('network-vs-etcd.cpu', each.reduce((sum, ms) => sum + ms) / each.length, 'ms', {
+        note: `of a core, a ballot and daemon; the client took ${client.toFixed(3)} ms a ballot`,
+      })
+    })
+  })
 }
 
 /** Runs three members of etcd on this machine, and stops them after `use`. */

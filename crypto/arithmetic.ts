@@ -70,6 +70,8 @@ export interface CiphertextCommitments {
 export interface WeightedPoints {
   readonly points: Uint8Array
   readonly weight: bigint
+  /** The coordinates of an eighth of each point (`eighths.ts`), from anybody. An adapter may use right ones in place of decoding the points. */
+  readonly eighths?: Uint8Array | undefined
 }
 
 export interface Logarithms {

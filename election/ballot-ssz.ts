@@ -23,6 +23,7 @@ const FIXED_BYTES = 136
 const FIXED_ANSWER_BYTES = 12
 /** Place of the answers' offset: after the uuid's offset, the election's hash and the credential. */
 const ANSWERS_OFFSET_AT = 68
+export const CREDENTIAL_AT: number = 4 + POINT_BYTES
 
 /** Encodes a ballot of the right shape: two branches in each individual or blank proof. */
 export function encodeBallot({ uuid, electionHash, credential, answers, signature }: Ballot): Uint8Array {
@@ -33,7 +34,7 @@ export function encodeBallot({ uuid, electionHash, credential, answers, signatur
   const view = new DataView(bytes.buffer)
   view.setUint32(0, FIXED_BYTES, true)
   bytes.set(electionHash, 4)
-  bytes.set(credential, 4 + POINT_BYTES)
+  bytes.set(credential, CREDENTIAL_AT)
   view.setUint32(ANSWERS_OFFSET_AT, FIXED_BYTES + name.length, true)
   writeProofs(view, ANSWERS_OFFSET_AT + 4, [signature])
   bytes.set(name, FIXED_BYTES)
@@ -92,9 +93,16 @@ export function decodeBallot(bytes: Uint8Array): Result<Ballot, Refusal<'ballot-
   const signatureAt = ANSWERS_OFFSET_AT + 4
   if (!areReduced(view, signatureAt, 1)) return refuse('ballot-malformed', UNREDUCED)
   const electionHash = bytes.slice(4, 4 + POINT_BYTES)
-  const credential = bytes.slice(4 + POINT_BYTES, ANSWERS_OFFSET_AT)
+  const credential = bytes.slice(CREDENTIAL_AT, ANSWERS_OFFSET_AT)
   const ballot = { uuid, electionHash, credential, answers }
   return ok(withSignature(ballot, () => ({ signature: readProof(view, signatureAt) })))
+}
+
+/** The bytes that are the uuid if these are a ballot; undefined if they cannot be one. */
+export function uuidBytesOf(bytes: Uint8Array): Uint8Array | undefined {
+  // The offset behind the longest uuid fits into its first byte.
+  const end = bytes[ANSWERS_OFFSET_AT] ?? 0
+  return end > FIXED_BYTES && end <= bytes.length ? bytes.subarray(FIXED_BYTES, end) : undefined
 }
 
 const withSignature = lazily<Pick<Ballot, 'signature'>>('signature')

@@ -4,12 +4,19 @@ import { arithmetic, sha256 } from '../crypto/index.ts'
 import { anyBallotJson } from './any/ballot-json.ts'
 import { type AnyBallot, type AnyElection, isHomomorphic } from './any/types.ts'
 import { ballotPlan, isRecord } from './batch-plan.ts'
+import type { EncodedBallot } from './encoded-ballot.ts'
 
 /** Cache of ids by ballot, because they are needed often and each one takes a hash of kilobytes. */
 const ids = new WeakMap<AnyBallot, Uint8Array>()
 
+/** Whether a ballot stays in its compact form. Does not need the class, which pages would then have to load. */
+export function isEncoded(ballot: AnyBallot): ballot is EncodedBallot {
+  return 'choicePoints' in ballot
+}
+
 /** The ballot's id: SHA-256 of its JSON, 32 bytes. In base64 it is the Belenios tracker. Cached for each ballot object. */
 export function ballotId(ballot: AnyBallot): Uint8Array {
+  if (isEncoded(ballot)) return ballot.id()
   let id = ids.get(ballot)
   if (id === undefined) {
     id = sha256(anyBallotJson(ballot))

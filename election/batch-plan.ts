@@ -38,6 +38,8 @@ type Offsets = ReadonlyMap<string, number>
 export interface BallotPlan extends BatchPlan {
   readonly text: readonly MessagePart[]
   readonly fixed: readonly { readonly at: number; readonly bytes: Uint8Array }[]
+  /** The place and the offset of alpha of each choice, in order. Beta follows it. */
+  readonly choices: BatchPlan['written']
 }
 
 /** Builds the plan of an election's ballots. `encode` writes a record, which must contain every value of a ballot exactly once. */
@@ -57,6 +59,7 @@ export function planBallots(election: Election, encode: (ballot: Ballot) => Uint
     sums: hashed.map(countedOf),
     fixed: fixedParts(bytes, [...offsets.values()]),
     written,
+    choices: written.filter(({ place }) => place !== CREDENTIAL_PLACE && place % 2 === 0),
     messages: messagesOf(election, answers, marked, points, offsets),
     signature: proofAt(marked.ballot.signature, offsets),
     equations: equationsOf(marked.ballot, answers, offsets),

@@ -4,8 +4,8 @@
  * An event is `{parent?, height, type, payload?}`; `parent` is the SHA-256 of the previous event's JSON. `EndBallots` and `EndShuffles`
  * have no payload; every other type has one.
  */
-import { assert, ok, type Refusal, type Result, refuse, toHex, utf8 } from '../base/index.ts'
-import { sha256 } from '../crypto/index.ts'
+import { assert, fromHex, ok, type Refusal, type Result, refuse, toHex, utf8 } from '../base/index.ts'
+import { sha256, sha256Hex } from '../crypto/index.ts'
 import {
   decodeJson,
   integerShape,
@@ -115,11 +115,23 @@ export function nextEvent(
   assert((payload !== undefined) === hasPayload(type), 'an event has a payload when its type has one')
   const height = parent === undefined ? 0 : parent.height + 1
   assert(height <= MAX_ARCHIVE_FILES, 'a board has its limit')
-  // The same as `eventShape.write`, which takes longer than hashing the text. A board has an event for each ballot.
-  const before = parent === undefined ? '' : `"parent":"${toHex(parent.hash)}",`
-  const after = payload === undefined ? '' : `,"payload":"${toHex(payload)}"`
-  const json = `{${before}"height":${height},"type":"${type}"${after}}`
+  const json = eventText(parent && toHex(parent.hash), height, type, payload && toHex(payload))
   return { json, head: { hash: sha256(json), height } }
+}
+
+/** The head of a board after an event for each of these ballots, whose ids are hexadecimal. */
+export function headAfterBallots(parent: BoardHead, ids: readonly string[]): BoardHead {
+  assert(parent.height + ids.length <= MAX_ARCHIVE_FILES, 'a board has its limit')
+  let [hash, height] = [toHex(parent.hash), parent.height]
+  for (const id of ids) hash = sha256Hex(eventText(hash, ++height, 'Ballot', id))
+  return { hash: fromHex(hash)!, height }
+}
+
+/** The same as `eventShape.write`, which takes longer than hashing the text. A board has an event for each ballot. */
+function eventText(parent: string | undefined, height: number, type: EventType, payload?: string): string {
+  const before = parent === undefined ? '' : `"parent":"${parent}",`
+  const after = payload === undefined ? '' : `,"payload":"${payload}"`
+  return `{${before}"height":${height},"type":"${type}"${after}}`
 }
 
 /** Reads the event that a board has after `parent`. Every other event is refused. */

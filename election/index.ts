@@ -28,7 +28,7 @@ export {
 } from './archive.ts'
 export { auditArchive } from './audit/audit.ts'
 export type * from './audit/report.ts'
-export { ballotId, ballotIdOf, tracker } from './ballot.ts'
+export { ballotId, ballotIdOf, isEncoded, tracker } from './ballot.ts'
 export {
   ballotCommitment,
   ballotJson,
@@ -89,6 +89,7 @@ export {
 export { createPartialDecryption, partialDecryptionJson, verifyPartialDecryption } from './decryption.ts'
 export { decodePartialDecryption, encodePartialDecryption } from './decryption-ssz.ts'
 export { createElection, createUuid, isUuid, parseElection } from './election.ts'
+export { EncodedBallot } from './encoded-ballot.ts'
 export {
   createEnrolment,
   type Enrolment,
@@ -99,6 +100,7 @@ export {
 export {
   followingEvent,
   hasPayload,
+  headAfterBallots,
   nextEvent,
   ownedDecryptionJson,
   parseEvent,

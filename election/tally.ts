@@ -4,8 +4,17 @@
  * elements, as in the official tool (tried).
  */
 import { assert, concatAll, ok, type Refusal, type Result, refuse } from '../base/index.ts'
-import { arithmetic, decodePoint, encodePoint, IDENTITY, POINT_BYTES, type Point } from '../crypto/index.ts'
+import {
+  arithmetic,
+  decodePoint,
+  encodePoint,
+  IDENTITY,
+  POINT_BYTES,
+  type Point,
+  type WeightedPoints,
+} from '../crypto/index.ts'
 import { type AnyBallot, type AnyQuestion, ciphertextsOf, isNumbersAnswer } from './any/types.ts'
+import { isEncoded } from './ballot.ts'
 import { arrayShape, decodeJson, integerShape, objectShape, type Shape } from './json.ts'
 import { hashShape, naturalShape, pointShape } from './json-values.ts'
 import { MAX_ARCHIVE_FILES, MAX_CHOICES, MAX_QUESTIONS, MAX_TALLY_JSON, MAX_TOTAL_WEIGHT } from './limits.ts'
@@ -41,13 +50,22 @@ export function emptyTally(questions: readonly AnyQuestion[]): EncryptedTally {
 export interface WeightedBallot {
   readonly ballot: AnyBallot
   readonly weight: bigint
+  /** Makes the addition faster if it is right, and changes nothing if it is wrong. */
+  readonly accelerator?: Uint8Array | undefined
 }
 
 /** Adds VERIFIED ballots, whose points are decoded without the subgroup check. One call with many ballots costs less than many calls. */
 export function addBallots(tally: EncryptedTally, ballots: readonly WeightedBallot[]): EncryptedTally {
   if (ballots.length === 0 || tally.ciphertexts.flat().length === 0) return tally
   const counts = tally.ciphertexts.map((sums) => sums.length)
-  const rows = ballots.map(({ ballot, weight }) => ({ points: choicePoints(ballot, counts), weight }))
+  const rows = ballots.map(({ ballot, weight, accelerator }): WeightedPoints => {
+    if (!isEncoded(ballot)) return { points: choicePoints(ballot, counts), weight, eighths: undefined }
+    return {
+      points: ballot.choicePoints(),
+      weight,
+      eighths: accelerator && ballot.choiceEighths(accelerator),
+    }
+  })
   const sums = arithmetic().addWeighted(tallyPoints(tally), rows)
   assert(sums !== undefined, 'the points of a verified ballot are on the curve')
   return tallyOf(tally, sums)

@@ -76,7 +76,7 @@ function faults(
   })
   const formed = ballots.flatMap((ballot, index) => (found[index]!.length === 0 ? [{ ballot, index }] : []))
   const signatures = signatureFaults(
-    formed.map(({ ballot }) => ({ ...ballot, text: signatureText(ballot) })),
+    formed.map(({ ballot }) => signedPart(ballot, signatureText(ballot))),
     by,
   )
   for (const [i, { index }] of formed.entries()) found[index]!.push(...signatures[i]!)
@@ -106,6 +106,11 @@ export function faultsOfAnswers(
 /** What a voter signed. `text` comes before the commitment in the hash. */
 export interface SignedText extends Pick<Ballot, 'credential' | 'signature'> {
   readonly text: string
+}
+
+/** Names the properties, because a copy of an `EncodedBallot` would lack them. */
+export function signedPart({ credential, signature }: Omit<SignedText, 'text'>, text: string): SignedText {
+  return { credential, signature, text }
 }
 
 /** Checks the signatures (4.16): A = g^response credential^challenge, and challenge = H("sig|hash|A"). */

@@ -16,10 +16,10 @@ import { encodePoint, POINT_BYTES } from '../crypto/index.ts'
 import { anyDecryptionJson, anyResultJson } from '../election/any/index.ts'
 import {
   type AnyBallot,
-  ballotId,
   computeResult,
   decodePartialDecryption,
   electionKey,
+  headAfterBallots,
   nextEvent,
   ownedDecryptionJson,
   payloadHash,
@@ -27,6 +27,7 @@ import {
 import { type CeremonyOutcome, leaveOut, missingTrusteeParts, sharesRoot, withPart } from './ceremony.ts'
 import type { CeremonyMoment } from './ceremony-time.ts'
 import type { CeremonyTransaction } from './check-ceremony.ts'
+import type { Decoded } from './decoded.ts'
 import {
   countingBallot,
   type ElectionState,
@@ -39,7 +40,7 @@ import { MAX_REASON_BYTES, ROLL_DEPTH } from './limits.ts'
 import { zeroList } from './list-tree.ts'
 import { withBallotNumbers } from './mixnet.ts'
 import { newPendingRoll, type PendingRoll, withChunk } from './pending-roll.ts'
-import { flatEntries, placeOf, weightAt } from './roll.ts'
+import { flatEntries, voterOf, weightAt } from './roll.ts'
 import type { Rejection, TransactionOf } from './transaction.ts'
 import {
   areDecryptionsComplete,
@@ -56,7 +57,7 @@ type Applied = Result<ElectionState, Rejection>
 
 /** The changes that a block makes to an election's tally, collected because one addition for all of them is cheaper. */
 export interface TallyChanges {
-  add(ballot: AnyBallot, weight: bigint): void
+  add(ballot: AnyBallot, weight: bigint, accelerator?: Uint8Array): void
   /** Removes a ballot that an earlier block added. */
   withdraw(id: Uint8Array, weight: bigint): void
 }
@@ -207,37 +208,45 @@ function frozen(election: ElectionState): ElectionState {
   )
 }
 
+/** A ballot of a block that has passed its checks. */
+export interface CastBallot extends Pick<Decoded, 'hash' | 'id' | 'accelerator'> {
+  readonly ballot: AnyBallot
+}
+
 /** Appends a block's ballots to the board. The last ballot of each voter counts from now on (T13: the last one by chain order). */
 export function applyBallots(
   election: ElectionState,
-  ballots: readonly AnyBallot[],
+  ballots: readonly CastBallot[],
   tally: TallyChanges,
   log: ChangeLog,
 ): ElectionState {
   const { roll, record } = election
   assert(roll !== undefined && record.board !== undefined, 'an open election has a roll and a board')
-  const places = ballots.map(({ credential }) => {
-    const place = placeOf(roll, credential)
+  const last = new Map<number, CastBallot>()
+  const places = ballots.map((cast) => {
+    const place = voterOf(roll, cast.ballot)
     assert(place !== undefined, "a checked ballot's credential is on the roll")
+    last.set(place, cast)
     return place
   })
-  let { board, voted, votedWeight } = record
-  const last = new Map(places.map((place, i) => [place, ballots[i]!]))
+  let { voted, votedWeight } = record
   const next = withBallotNumbers(election, last, log)
-  for (const [place, ballot] of last) {
-    const weight = weightAt(roll, place)
+  for (const [place, { ballot, accelerator }] of last) {
+    const weight = record.roll?.isWeighted === false ? 1n : weightAt(roll, place)
     const replaced = countingBallot(election, place)
     if (replaced === undefined) {
       voted += 1
       votedWeight += weight
     } else tally.withdraw(replaced, weight)
-    tally.add(ballot, weight)
+    tally.add(ballot, weight, accelerator)
   }
-  const ids = ballots.map(ballotId)
-  for (const [i, id] of ids.entries()) {
-    assert(i === 0 || compareBytes(ids[i - 1]!, id) < 0, 'a block has its ballots once each, ascending by id')
-    board = nextEvent(board, 'Ballot', id).head
-  }
+  const ids = ballots.map(({ hash }) => hash)
+  for (let i = 1; i < ids.length; i++)
+    assert(compareBytes(ids[i - 1]!, ids[i]!) < 0, 'a block has its ballots once each, ascending by id')
+  const board = headAfterBallots(
+    record.board,
+    ballots.map(({ id }) => id),
+  )
   log.put(boardKey(election.index, election.ballots.length), boardEntries(ids, places))
   return withRecord(withBallots(next, ids, places), { board, voted, votedWeight })
 }

@@ -13,7 +13,7 @@ import { checkMixingPart } from './mixing.ts'
 import { mixedQuestions } from './mixnet.ts'
 import { checkPaperTotals, checkRollStrike } from './paper.ts'
 import { checkChunk, checkNextChunk } from './pending-roll.ts'
-import { placeOf } from './roll.ts'
+import { voterOf } from './roll.ts'
 import { phaseAfterOpen } from './sorting.ts'
 import { findElection, isRegistered, type State } from './state.ts'
 import { checkTicketWork } from './ticket-batches.ts'
@@ -194,7 +194,7 @@ function checkBallot(election: ElectionState, ballot: AnyBallot, time: number): 
     return refuse('not-open', `the election is in phase ${phase}: ballots are taken while it is open`)
   if (record.electionHash === undefined || !equalBytes(record.electionHash, ballot.electionHash))
     return refuse('wrong-election', 'the ballot was made for another election')
-  const place = roll && placeOf(roll, ballot.credential)
+  const place = roll && voterOf(roll, ballot)
   if (place === undefined)
     return refuse('unknown-credential', `the credential ${toHex(ballot.credential)} is not on the roll`)
   if (isStruckOff(election, place))

@@ -4,9 +4,16 @@
  * and storage.
  */
 import { ok, type Refusal, type Result, toHex } from '../base/index.ts'
-import { type AnyElection, ballotIdOf } from '../election/index.ts'
+import { type AnyElection, ballotIdOf, EncodedBallot } from '../election/index.ts'
 import type { Transaction } from './transaction.ts'
-import { decodeTransaction, encodedBallot, encodeTransaction, transactionId } from './transaction-ssz.ts'
+import {
+  BALLOT_AT,
+  decodeTransaction,
+  encodedBallot,
+  encodeTransaction,
+  isEncodedBallot,
+  transactionId,
+} from './transaction-ssz.ts'
 
 export interface Decoded {
   readonly transaction: Transaction
@@ -29,6 +36,24 @@ export function decodeWithId(
 ): Result<Decoded, Refusal<'malformed'>> {
   const transaction = decodeTransaction(bytes)
   return transaction.ok ? ok(carried(transaction.value, bytes, electionBy)) : transaction
+}
+
+/** Like `decodeTransaction`, but the ballot of a known election stays in its bytes (`EncodedBallot`). */
+export function decodeSparing(
+  bytes: Uint8Array,
+  electionBy: FindBelenios,
+): Result<Transaction, Refusal<'malformed'>> {
+  const ballot = isEncodedBallot(bytes) ? EncodedBallot.read(bytes, BALLOT_AT, electionBy) : undefined
+  return ballot === undefined ? decodeTransaction(bytes) : ok({ kind: 'ballot', ballot })
+}
+
+/** {@link decodeWithId} by {@link decodeSparing}. */
+export function decodeSparingWithId(
+  bytes: Uint8Array,
+  electionBy: FindBelenios = FINDS_NONE,
+): Result<Decoded, Refusal<'malformed'>> {
+  const transaction = decodeSparing(bytes, electionBy)
+  return transaction.ok ? ok(carried(transaction.value, bytes)) : transaction
 }
 
 export function identified(transaction: Transaction): Decoded {

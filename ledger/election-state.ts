@@ -3,7 +3,7 @@
  * everything that did not change. During a block, the roots, counts and tally of the record are out of date. `sealed` updates them once, at
  * the end of the block.
  */
-import { assert, equalBytes, present } from '../base/index.ts'
+import { assert, changed, equalBytes, present } from '../base/index.ts'
 import { decodePoint, type Point } from '../crypto/index.ts'
 import type { Shuffle } from '../election/any/index.ts'
 import * as belenios from '../election/index.ts'
@@ -12,8 +12,17 @@ import { ceremonyRoot } from './ceremony-ssz.ts'
 import type { CeremonyMoment } from './ceremony-time.ts'
 import { EMPTY_TRIE, type IdAt, type IdTrie, positionOf, trieRoot, withIds } from './id-trie.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from './limits.ts'
-import { type ListTree, listRoot, viewAt, withValues, withValuesFrom, zeroList } from './list-tree.ts'
-import { isZero, ZERO_ROOT } from './merkle.ts'
+import {
+  isZeroAt,
+  type ListTree,
+  listRoot,
+  valueAt,
+  viewAt,
+  withValues,
+  withValuesFrom,
+  zeroList,
+} from './list-tree.ts'
+import { ZERO_ROOT } from './merkle.ts'
 import { type PendingRoll, progressOf } from './pending-roll.ts'
 import type { Roll } from './roll.ts'
 import { emptyBook, type TicketBook } from './ticket-book.ts'
@@ -110,7 +119,7 @@ export function newElection(
 }
 
 export function withRecord(election: ElectionState, fields: Partial<ElectionRecord>): ElectionState {
-  return { ...election, record: { ...election.record, ...fields } }
+  return changed(election, { record: changed(election.record, fields) })
 }
 
 export function electionWith(draft: ElectionDraft, publicKey: Point): belenios.AnyElection {
@@ -168,12 +177,14 @@ export function boardPosition(election: ElectionState, ballotId: Uint8Array): nu
 }
 
 export function countingBallot(election: ElectionState, place: number): Uint8Array | undefined {
-  const id = viewAt(election.counting, place)
-  return isZero(id) || equalBytes(id, STRUCK_OFF) ? undefined : id.slice()
+  if (isZeroAt(election.counting, place)) return undefined
+  const id = valueAt(election.counting, place)
+  return equalBytes(id, STRUCK_OFF) ? undefined : id
 }
 
-export function isStruckOff({ counting }: ElectionState, place: number): boolean {
-  return equalBytes(viewAt(counting, place), STRUCK_OFF)
+export function isStruckOff({ counting, strikes }: ElectionState, place: number): boolean {
+  // Without any strike, the long list need not be read.
+  return strikes.tree !== undefined && equalBytes(viewAt(counting, place), STRUCK_OFF)
 }
 
 /** Appends ballots to the election's board. For each place on the roll, the last of them counts from now on. */
@@ -183,15 +194,19 @@ export function withBallots(
   places: readonly number[],
 ): ElectionState {
   const { ballots, seen, counting, voters } = election
-  const last = new Map(places.map((place, i) => [place, ids[i]!]))
+  // Sorts numbers with the place above the ballot's index, which is much faster than comparing pairs.
+  const sorted = Float64Array.from(places, (place, i) => place * ids.length + i).sort()
+  const last: [number, Uint8Array][] = []
+  for (const number of sorted) {
+    const i = number % ids.length
+    if (last.at(-1)?.[0] === places[i]) last.pop()
+    last.push([places[i]!, ids[i]!])
+  }
   return {
     ...election,
     ballots: withValuesFrom(ballots, ballots.length, ids),
     seen: withIds(seen, ids, ballots.length, idAt(election)),
-    counting: withValues(
-      counting,
-      [...last].sort(([a], [b]) => a - b),
-    ),
+    counting: withValues(counting, last),
     voters: withVoters(voters, ballots.length, places),
   }
 }

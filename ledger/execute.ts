@@ -2,8 +2,8 @@
  * Executes blocks. Time comes first (openings, closings, elections that were not ready), then the transactions in order. One invalid
  * transaction makes the whole block invalid, so every validator has verified everything on the chain itself (T09).
  */
-import { assert, equalBytes, ok, type Result, refuse, toHex } from '../base/index.ts'
-import { type AnyBallot, addBallots, ballotId, type WeightedBallot } from '../election/index.ts'
+import { assert, changed, equalBytes, ok, type Result, refuse, toHex } from '../base/index.ts'
+import { addBallots, ballotId, type WeightedBallot } from '../election/index.ts'
 import { applyAcceptance } from './acceptance.ts'
 import { genesisAt } from './amendments.ts'
 import {
@@ -12,6 +12,7 @@ import {
   applyDecryption,
   applyRollChunk,
   applyRollSignature,
+  type CastBallot,
   type TallyChanges,
 } from './apply.ts'
 import { blockId, checkArrangement, checkHeader } from './block.ts'
@@ -28,7 +29,7 @@ import { MAX_BLOCK_SORTED } from './limits.ts'
 import { applyMixingPart } from './mixing.ts'
 import { applyPaperTotals, applyRollStrike } from './paper.ts'
 import { encodeRecord } from './record.ts'
-import { placeOf } from './roll.ts'
+import { placeOf, voterOf } from './roll.ts'
 import { sorted, sortedBallots } from './sorting.ts'
 import { findElection, type State, stateRoot, withElection, withKeysAt } from './state.ts'
 import { applyTicketDecryption, applyTicketShuffle, withDueBatches } from './ticket-batches.ts'
@@ -53,7 +54,7 @@ export interface Workspace {
   /** Elections that this block has changed, by index; they are newer than those in `state`. */
   readonly touched: Map<number, ElectionState>
   /** This block's ballots by election, in the block's order. They come last in the block and are appended to the board together at its end. */
-  readonly cast: Map<number, AnyBallot[]>
+  readonly cast: Map<number, CastBallot[]>
   /** Pending changes to the tallies, by election. They are applied together at the end of the block, because that is cheaper. */
   readonly counted: Map<number, WeightedBallot[]>
   readonly log: ChangeLog
@@ -99,21 +100,28 @@ function finder(workspace: Workspace): Find {
 }
 
 /** Checks, verifies and applies one transaction. A refused transaction does not change the workspace. */
-export function admit(workspace: Workspace, { transaction, id, hash }: Decoded): Checked {
+export function admit(workspace: Workspace, { transaction, id, hash, accelerator }: Decoded): Checked {
   const find = finder(workspace)
   const checked = checkIn(workspace.state, find, transaction, workspace.moment.time)
   if (!checked.ok) return checked
   const isVerified = !dependsOnState(transaction.kind) && workspace.inputs.isVerified(id)
   const verified = isVerified ? checked : verifyIn(workspace.state, find, transaction)
   if (!verified.ok) return verified
-  assert(transaction.kind === 'ballot' || workspace.cast.size === 0, "a block's ballots come last")
+  if (transaction.kind === 'ballot')
+    return cast(workspace, find, { ballot: transaction.ballot, hash, id, accelerator })
+  assert(workspace.cast.size === 0, "a block's ballots come last")
   return apply(workspace, find, transaction, hash)
 }
 
-function apply(workspace: Workspace, find: Find, transaction: Transaction, id: Uint8Array): Checked {
+function apply(
+  workspace: Workspace,
+  find: Find,
+  transaction: Exclude<Transaction, { kind: 'ballot' }>,
+  id: Uint8Array,
+): Checked {
   const { state, log, moment } = workspace
   const { kind } = transaction
-  const changed = (next: State): Checked => {
+  const become = (next: State): Checked => {
     workspace.state = next
     return ok(undefined)
   }
@@ -122,15 +130,14 @@ function apply(workspace: Workspace, find: Find, transaction: Transaction, id: U
     const election = sealed(newElection(index, transaction.draft, transaction.administrator, moment))
     workspace.touched.set(index, election)
     log.put(ceremonyKey(index), encodeCeremony(election.ceremony))
-    return changed(withElection(state, election))
+    return become(withElection(state, election))
   }
-  if (kind === 'evidence') return changed(convict(state, transaction, id, log))
-  if (kind === 'motion') return changed(applyMotion(state, transaction, id, log))
-  if (kind === 'approval') return changed(applyApproval(state, transaction, log))
-  if (kind === 'acceptance') return changed(applyAcceptance(state, transaction, log))
-  const election = find(kind === 'ballot' ? transaction.ballot.uuid : transaction.uuid)
+  if (kind === 'evidence') return become(convict(state, transaction, id, log))
+  if (kind === 'motion') return become(applyMotion(state, transaction, id, log))
+  if (kind === 'approval') return become(applyApproval(state, transaction, log))
+  if (kind === 'acceptance') return become(applyAcceptance(state, transaction, log))
+  const election = find(transaction.uuid)
   assert(election !== undefined, 'a checked transaction belongs to an election')
-  if (kind === 'ballot') return cast(workspace, election, transaction.ballot)
   const applied = ((): Result<ElectionState, Rejection> => {
     if (kind === 'rollChunk') return applyRollChunk(election, transaction, log)
     if (kind === 'rollSignature') return applyRollSignature(election, transaction, log)
@@ -151,11 +158,13 @@ function apply(workspace: Workspace, find: Find, transaction: Transaction, id: U
 }
 
 /** Accepts a ballot. Only the number of ballots matters to later transactions in the block. */
-function cast(workspace: Workspace, election: ElectionState, ballot: AnyBallot): Checked {
+function cast(workspace: Workspace, find: Find, one: CastBallot): Checked {
+  const election = find(one.ballot.uuid)
+  assert(election !== undefined, 'a checked ballot belongs to an election')
   const ballots = workspace.cast.get(election.index) ?? []
   const room = checkRoom(election.ballots.length + ballots.length)
   if (!room.ok) return room
-  ballots.push(ballot)
+  ballots.push(one)
   workspace.cast.set(election.index, ballots)
   workspace.touched.set(election.index, election)
   return room
@@ -165,7 +174,7 @@ function tallyOf({ inputs, counted }: Workspace, { index }: ElectionState): Tall
   const changes = counted.get(index) ?? []
   counted.set(index, changes)
   return {
-    add: (ballot, weight) => void changes.push({ ballot, weight }),
+    add: (ballot, weight, accelerator) => void changes.push({ ballot, weight, accelerator }),
     withdraw: (id, weight) => {
       const ballot = inputs.ballots.get(toHex(id))
       assert(ballot !== undefined, 'the ballots that neededBallots named are among the inputs')
@@ -204,7 +213,7 @@ export function finished(workspace: Workspace, state: State, header: BlockHeader
   const head = { height: header.height, id: blockId(header), time: header.time }
   const elections = state.inside.elections.length
   workspace.log.put(headKey(), headCodec.encode({ ...head, stateRoot: header.stateRoot, elections }))
-  return { state: { ...state, head }, changes: workspace.log.all() }
+  return { state: changed(state, { head }), changes: workspace.log.all() }
 }
 
 /** Executes a block like {@link executeWholeBlock}, after decoding its transactions. */
@@ -246,18 +255,17 @@ export function executeWholeBlock(
 /** Ids of the ballots that these transactions would replace, or whose voters they would strike off. Execution must subtract them from the tally. */
 export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
   const needed = new Map<string, Uint8Array>()
+  const need = (election: ElectionState, place: number | undefined): void => {
+    const id = place === undefined ? undefined : countingBallot(election, place)
+    if (id !== undefined) needed.set(toHex(id), id)
+  }
   for (const transaction of transactions) {
     if (transaction.kind !== 'ballot' && !('credentials' in transaction)) continue
-    const { uuid, credentials } =
-      transaction.kind === 'ballot'
-        ? { uuid: transaction.ballot.uuid, credentials: [transaction.ballot.credential] }
-        : transaction
-    const election = findElection(state, uuid)
-    for (const credential of credentials) {
-      const place = election?.roll === undefined ? undefined : placeOf(election.roll, credential)
-      const id = election === undefined || place === undefined ? undefined : countingBallot(election, place)
-      if (id !== undefined) needed.set(toHex(id), id)
-    }
+    const isBallot = transaction.kind === 'ballot'
+    const election = findElection(state, isBallot ? transaction.ballot.uuid : transaction.uuid)
+    if (election?.roll === undefined) continue
+    if (isBallot) need(election, voterOf(election.roll, transaction.ballot))
+    else for (const credential of transaction.credentials) need(election, placeOf(election.roll, credential))
   }
   return [...needed.values()]
 }

@@ -11,7 +11,7 @@
  * SHA-256 over another tag and the hashes of its sixteen children. Hashes are computed once a node, when a root or a proof needs them. The
  * path of an absent id, down to the bucket where it would be, proves its absence.
  */
-import { assert, compareBytes, concat, equalBytes, utf8 } from '../base/index.ts'
+import { assert, compareBytes, concat, equalBytes, utf8, writeSha256 } from '../base/index.ts'
 import { sha256 } from '../crypto/index.ts'
 import { isBranch as areHashes, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
@@ -74,8 +74,16 @@ function isBucket(node: TrieNode): node is Bucket {
   return Array.isArray(node)
 }
 
+/** The ids of a bucket, ascending. Sorts by insertion, because `sort` takes longer to begin than so few ids take. */
 function idsOf(bucket: Bucket, idAt: IdAt): readonly Uint8Array[] {
-  return bucket.map((marked) => idAt(marked % MARK_UNIT)).sort(compareBytes)
+  const ids = bucket.map((marked) => idAt(marked % MARK_UNIT))
+  for (let i = 1; i < ids.length; i++) {
+    const id = ids[i]!
+    let at = i
+    for (; at > 0 && compareBytes(ids[at - 1]!, id) > 0; at--) ids[at] = ids[at - 1]!
+    ids[at] = id
+  }
+  return ids
 }
 
 export function positionOf(trie: IdTrie, id: Uint8Array, idAt: IdAt): number | undefined {
@@ -135,20 +143,24 @@ export function trieRoot(trie: IdTrie, idAt: IdAt): Uint8Array {
 }
 
 function nodeHash(node: TrieNode | undefined, idAt: IdAt): Uint8Array {
-  if (node === undefined) return ZERO_ROOT
-  return isBucket(node) ? bucketHash(idsOf(node, idAt)) : sha256(contentOf(node, idAt))
+  return node === undefined ? ZERO_ROOT : sha256(hashedOf(node, idAt))
 }
 
-function bucketHash(ids: readonly Uint8Array[]): Uint8Array {
-  for (const [i, id] of ids.entries()) BUCKET.set(id, BUCKET_TAG.length + i * ROOT_BYTES)
-  return sha256(BUCKET.subarray(0, BUCKET_TAG.length + ids.length * ROOT_BYTES))
+/** The bytes whose hash is that of a node. Those of a bucket are valid until the next call. */
+function hashedOf(node: TrieNode, idAt: IdAt): Uint8Array {
+  return isBucket(node) ? bucketBytes(idsOf(node, idAt)) : contentOf(node, idAt)
+}
+
+function bucketBytes(ids: readonly Uint8Array[]): Uint8Array {
+  for (let i = 0; i < ids.length; i++) BUCKET.set(ids[i]!, BUCKET_TAG.length + i * ROOT_BYTES)
+  return BUCKET.subarray(0, BUCKET_TAG.length + ids.length * ROOT_BYTES)
 }
 
 function contentOf(branch: Branch, idAt: IdAt): Uint8Array {
   if (branch.content !== undefined && branch.stale === 0) return branch.content
   const content = branch.content?.slice() ?? concat(BRANCH_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
   for (let at = 0, stale = branch.stale; stale !== 0; at++, stale >>= 1)
-    if ((stale & 1) === 1) content.set(nodeHash(branch.children[at], idAt), hashPlace(at))
+    if ((stale & 1) === 1) writeSha256(content, hashPlace(at), hashedOf(branch.children[at]!, idAt))
   branch.content = content
   branch.stale = 0
   return content
@@ -186,7 +198,7 @@ export function rootOfAbsence({ siblings, bucket }: AbsenceProof, id: Uint8Array
   if (id.length !== NIBBLES / 2 || !Number.isInteger(levels) || levels > NIBBLES) return undefined
   if (!areHashes(siblings, siblings.length) || !areHashes(bucket, bucket.length)) return undefined
   if (bucket.length > MAX_BUCKET_IDS || bucket.some((other) => equalBytes(other, id))) return undefined
-  let hash = bucket.length === 0 ? ZERO_ROOT : bucketHash(bucket)
+  let hash = bucket.length === 0 ? ZERO_ROOT : sha256(bucketBytes(bucket))
   for (let level = levels - 1; level >= 0; level--) {
     const others = siblings.slice(level * (WIDTH - 1), (level + 1) * (WIDTH - 1))
     hash = sha256(concat(BRANCH_TAG, ...others.toSpliced(nibble(id, level), 0, hash)))

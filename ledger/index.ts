@@ -123,6 +123,7 @@ export {
   type State,
   stateRoot,
   validatorsRoot,
+  voterNumber,
 } from './state.ts'
 export * from './subjects.ts'
 export { awaitedFor } from './ticket-batches.ts'

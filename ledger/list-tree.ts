@@ -15,16 +15,68 @@ const PAGE_DEPTH = 5
 const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
 /** Indexes are split with 32-bit operations, which a greater depth would exceed. */
 const MAX_DEPTH = 31
+const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
+const ROOT_WORDS: number = ROOT_BYTES / 4
 
-interface Page {
-  readonly bytes: Uint8Array
-  root: Uint8Array | undefined
+/** A node holds its root as eight numbers. An array would be three more objects, and reading each of them waits for the memory. */
+class Rooted {
+  hasRoot = false
+  #w0 = 0
+  #w1 = 0
+  #w2 = 0
+  #w3 = 0
+  #w4 = 0
+  #w5 = 0
+  #w6 = 0
+  #w7 = 0
+
+  /** Takes the root from this place of `HASHED`, counted in roots. */
+  readRoot(place: number): void {
+    const at = place * ROOT_WORDS
+    this.#w0 = HASHED_WORDS[at]!
+    this.#w1 = HASHED_WORDS[at + 1]!
+    this.#w2 = HASHED_WORDS[at + 2]!
+    this.#w3 = HASHED_WORDS[at + 3]!
+    this.#w4 = HASHED_WORDS[at + 4]!
+    this.#w5 = HASHED_WORDS[at + 5]!
+    this.#w6 = HASHED_WORDS[at + 6]!
+    this.#w7 = HASHED_WORDS[at + 7]!
+    this.hasRoot = true
+  }
+
+  writeRoot(place: number): void {
+    const at = place * ROOT_WORDS
+    HASHED_WORDS[at] = this.#w0
+    HASHED_WORDS[at + 1] = this.#w1
+    HASHED_WORDS[at + 2] = this.#w2
+    HASHED_WORDS[at + 3] = this.#w3
+    HASHED_WORDS[at + 4] = this.#w4
+    HASHED_WORDS[at + 5] = this.#w5
+    HASHED_WORDS[at + 6] = this.#w6
+    HASHED_WORDS[at + 7] = this.#w7
+  }
 }
-interface Branch {
+
+class Page extends Rooted {
+  readonly bytes: Uint8Array
+
+  constructor(bytes: Uint8Array) {
+    super()
+    this.bytes = bytes
+  }
+}
+
+class Branch extends Rooted {
   readonly left: Tree
   readonly right: Tree
-  root: Uint8Array | undefined
+
+  constructor(left: Tree, right: Tree) {
+    super()
+    this.left = left
+    this.right = right
+  }
 }
+
 /** Undefined stands for zeros only. */
 type Tree = Page | Branch | undefined
 
@@ -55,7 +107,7 @@ export function listFrom(
     if (level > PAGE_DEPTH) {
       const left = built(level - 1, start)
       const right = built(level - 1, start + 2 ** (level - 1))
-      return left === undefined && right === undefined ? undefined : { left, right, root: undefined }
+      return left === undefined && right === undefined ? undefined : new Branch(left, right)
     }
     let bytes: Uint8Array | undefined
     for (let index = start; index < Math.min(length, start + 2 ** level); index++) {
@@ -64,7 +116,7 @@ export function listFrom(
       bytes ??= new Uint8Array(2 ** level * ROOT_BYTES)
       setIn(bytes, index - start, found)
     }
-    return bytes === undefined ? undefined : { bytes, root: undefined }
+    return bytes === undefined ? undefined : new Page(bytes)
   }
   return { depth, length, tree: built(depth, 0) }
 }
@@ -79,12 +131,23 @@ export function valueAt(list: ListTree, index: number): Uint8Array {
 
 /** The value at an index without a copy. Callers must not change it. It keeps its whole page in memory, so use it only for a short time. */
 export function viewAt(list: ListTree, index: number): Uint8Array {
+  const at = placeIn(PAGE_DEPTH, index) * ROOT_BYTES
+  return pageOf(list, index)?.bytes.subarray(at, at + ROOT_BYTES) ?? ZERO_ROOT
+}
+
+export function isZeroAt(list: ListTree, index: number): boolean {
+  const bytes = pageOf(list, index)?.bytes
+  if (bytes === undefined) return true
+  const from = placeIn(PAGE_DEPTH, index) * ROOT_BYTES
+  for (let at = from; at < from + ROOT_BYTES; at++) if (bytes[at] !== 0) return false
+  return true
+}
+
+function pageOf(list: ListTree, index: number): Page | undefined {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
   let { tree, depth: level } = list
   while (level > PAGE_DEPTH && tree !== undefined) tree = childOf(tree as Branch, index, --level)
-  if (tree === undefined) return ZERO_ROOT
-  const at = placeIn(level, index) * ROOT_BYTES
-  return (tree as Page).bytes.subarray(at, at + ROOT_BYTES)
+  return tree as Page | undefined
 }
 
 /** The place of a value in its page, which has this many levels. */
@@ -109,7 +172,8 @@ export function withValues(list: ListTree, changes: Changes): ListTree {
   const [first, last] = [changes[0], changes.at(-1)]
   if (first === undefined || last === undefined) return list
   assert(first[0] >= 0 && last[0] < list.length, 'an index lies inside its list')
-  return { ...list, tree: replaced(list.tree, list.depth, changes, 0, changes.length) }
+  const { depth, length, tree } = list
+  return { depth, length, tree: replaced(tree, depth, changes, 0, changes.length) }
 }
 
 /** Applies the changes from `from` up to `to`. */
@@ -118,16 +182,15 @@ function replaced(tree: Tree, level: number, changes: Changes, from: number, to:
   if (level <= PAGE_DEPTH) {
     const bytes = (tree as Page | undefined)?.bytes.slice() ?? new Uint8Array(ROOT_BYTES << level)
     for (let i = from; i < to; i++) setIn(bytes, placeIn(level, changes[i]![0]), changes[i]![1])
-    return { bytes, root: undefined }
+    return new Page(bytes)
   }
   const branch = tree as Branch | undefined
   let split = from
   while (split < to && !isRight(changes[split]![0], level - 1)) split++
-  return {
-    left: replaced(branch?.left, level - 1, changes, from, split),
-    right: replaced(branch?.right, level - 1, changes, split, to),
-    root: undefined,
-  }
+  return new Branch(
+    replaced(branch?.left, level - 1, changes, from, split),
+    replaced(branch?.right, level - 1, changes, split, to),
+  )
 }
 
 function setIn(bytes: Uint8Array, place: number, value: Uint8Array): void {
@@ -144,7 +207,7 @@ export function withValuesFrom(list: ListTree, first: number, values: readonly U
   const length = Math.max(list.length, first + values.length)
   assert(first <= list.length && length <= 2 ** list.depth, 'a list is not longer than its limit')
   return withValues(
-    { ...list, length },
+    { depth: list.depth, length, tree: list.tree },
     values.map((value, i) => [first + i, value]),
   )
 }
@@ -160,42 +223,47 @@ export function listRoot(list: ListTree): Uint8Array {
 
 function rootOf(tree: Tree, level: number): Uint8Array {
   if (tree === undefined) return zeroHash(level)
-  if (tree.root === undefined) addRoots([tree], level)
-  return tree.root!
+  if (!tree.hasRoot) addRoots([tree], level)
+  tree.writeRoot(0)
+  return HASHED.slice(0, ROOT_BYTES)
 }
 
 /** Computes the roots of nodes of one level, after the missing roots below them. */
 function addRoots(nodes: readonly (Page | Branch)[], level: number): void {
   if (level <= PAGE_DEPTH) {
-    hashEach(nodes as readonly Page[], level, ({ bytes }, at) => HASHED.set(bytes, at))
+    hashEach(nodes as readonly Page[], level, ({ bytes }, place) => HASHED.set(bytes, place * ROOT_BYTES))
     return
   }
   const below: (Page | Branch)[] = []
   for (const { left, right } of nodes as readonly Branch[]) {
-    if (left !== undefined && left.root === undefined) below.push(left)
-    if (right !== undefined && right.root === undefined) below.push(right)
+    if (left !== undefined && !left.hasRoot) below.push(left)
+    if (right !== undefined && !right.hasRoot) below.push(right)
   }
   if (below.length > 0) addRoots(below, level - 1)
-  hashEach(nodes as readonly Branch[], 1, ({ left, right }, at) => {
-    HASHED.set(rootOf(left, level - 1), at)
-    HASHED.set(rootOf(right, level - 1), at + ROOT_BYTES)
+  hashEach(nodes as readonly Branch[], 1, ({ left, right }, place) => {
+    writeRootOf(left, level - 1, place)
+    writeRootOf(right, level - 1, place + 1)
   })
 }
 
-/** Gives each node the root of its 2^levels leaves, which `write` puts into `HASHED`. */
+function writeRootOf(tree: Tree, level: number, place: number): void {
+  if (tree === undefined) HASHED.set(zeroHash(level), place * ROOT_BYTES)
+  else tree.writeRoot(place)
+}
+
+/** Gives each node the root of its 2^levels leaves, which `write` puts into `HASHED` from a place on. */
 function hashEach<N extends Page | Branch>(
   nodes: readonly N[],
   levels: number,
-  write: (node: N, at: number) => void,
+  write: (node: N, place: number) => void,
 ): void {
   const width = ROOT_BYTES << levels
   for (let first = 0; first < nodes.length; first += HASHED.length / width) {
     const count = Math.min(HASHED.length / width, nodes.length - first)
-    for (let i = 0; i < count; i++) write(nodes[first + i]!, i * width)
+    for (let i = 0; i < count; i++) write(nodes[first + i]!, i << levels)
     for (let bytes = count * width; bytes > count * ROOT_BYTES; bytes /= 2)
       hashInto(HASHED.subarray(0, bytes), HASHED.subarray(0, bytes / 2))
-    for (let i = 0; i < count; i++)
-      nodes[first + i]!.root = HASHED.slice(i * ROOT_BYTES, (i + 1) * ROOT_BYTES)
+    for (let i = 0; i < count; i++) nodes[first + i]!.readRoot(i)
   }
 }
 

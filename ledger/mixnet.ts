@@ -27,16 +27,16 @@ export function mixedQuestions({ questions }: Pick<ElectionDraft, 'questions'>):
 /** Keeps the encrypted numbers of a block's ballots, by the voter's place on the roll, in place of those of earlier ballots. */
 export function withBallotNumbers(
   election: ElectionState,
-  cast: ReadonlyMap<number, AnyBallot>,
+  cast: ReadonlyMap<number, { readonly ballot: AnyBallot }>,
   log: ChangeLog,
 ): ElectionState {
   if (election.record.mixing === undefined) return election
   // Copied once a block: a copy for each ballot takes half a minute for 10,000 of them.
   const numbers = new Map(election.numbers)
   const hashes: (readonly [number, Uint8Array])[] = []
-  for (const [place, { answers }] of cast) {
+  for (const [place, { ballot }] of cast) {
     const bytes = concatAll(
-      answers.flatMap((answer) =>
+      ballot.answers.flatMap((answer) =>
         isNumbersAnswer(answer) ? [answer.choices.alpha, answer.choices.beta] : [],
       ),
     )

@@ -8,7 +8,13 @@
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert, concat } from '../base/index.ts'
-import { compareCredentials, publicCredentialsJson, type RollEntry } from '../election/index.ts'
+import {
+  type AnyBallot,
+  compareCredentials,
+  isEncoded,
+  publicCredentialsJson,
+  type RollEntry,
+} from '../election/index.ts'
 import { CHUNK_DEPTH, CHUNK_ENTRIES, MAX_VOTERS, ROLL_DEPTH } from './limits.ts'
 import { hashPair, isInList, lengthChunk, parents, ROOT_BYTES } from './merkle.ts'
 
@@ -111,6 +117,11 @@ export function placeOf(roll: Roll, credential: Uint8Array): number | undefined 
   if (credential.length !== CREDENTIAL_BYTES) return undefined
   const place = placeFor(roll, credential)
   return place < roll.voters && compareAt(roll, place, credential) === 0 ? place : undefined
+}
+
+/** The place of a ballot's voter; undefined if the credential is not on the roll. */
+export function voterOf(roll: Roll, ballot: AnyBallot): number | undefined {
+  return isEncoded(ballot) ? ballot.placeOn(roll, placeOf) : placeOf(roll, ballot.credential)
 }
 
 /** Compares the credential at a place with another one. Makes no view of the bytes, because searches call it very often. */

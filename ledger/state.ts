@@ -12,20 +12,28 @@
  * of uuids (the SHA-256 of each; see id-trie.ts), so that one path proves that no election has a given uuid. Governance counts as zeros
  * in version 1 while there are no decisions and no open motions, amendments while there are none.
  */
-import { assert, equalBytes, remembered } from '../base/index.ts'
+import { assert, changed, equalBytes, remembered } from '../base/index.ts'
 import { BYTES32, type Codec, codecOf, listOf } from '../base/ssz/index.ts'
 import { sha256 } from '../crypto/index.ts'
-import type { AnyElection } from '../election/index.ts'
+import type { AnyBallot, AnyElection } from '../election/index.ts'
 import { type Amendment, amendmentsRoot, genesisAt } from './amendments.ts'
 import { boardPosition, type ElectionState } from './election-state.ts'
 import { type Conviction, convictionsRoot } from './evidence-ssz.ts'
 import { type Governance, governanceFrom, governanceRoot } from './governance-ssz.ts'
 import { EMPTY_TRIE, type IdAt, type IdTrie, positionOf, trieRoot, withId } from './id-trie.ts'
-import { ELECTIONS_DEPTH, MAX_ELECTIONS, MAX_LIVE_ELECTIONS, MAX_PARTIES, MAX_VALIDATORS } from './limits.ts'
+import {
+  ELECTIONS_DEPTH,
+  MAX_ELECTIONS,
+  MAX_LIVE_ELECTIONS,
+  MAX_PARTIES,
+  MAX_VALIDATORS,
+  MAX_VOTERS,
+} from './limits.ts'
 import { appended, type ListTree, listBranch, listRoot, withValue, zeroList } from './list-tree.ts'
 import { hashPair, isUnder } from './merkle.ts'
 import { RELEASE, type Release } from './protocol-version.ts'
 import { recordRoot } from './record.ts'
+import { voterOf } from './roll.ts'
 import type { Ceremony, ElectionRecord, Genesis } from './types.ts'
 import { elementAt, elementsOf, emptyVector, type Vector, withElement } from './vector.ts'
 
@@ -182,10 +190,17 @@ export function uuidAt({ inside: { elections } }: State): IdAt {
   return (place) => uuidKey(elementAt(elections, place).record.draft.uuid)
 }
 
+/** Where the last election was found, in any state. The next search is nearly always for the same one. */
+let lastFound = 0
+
 export function findElection(state: State, uuid: string): ElectionState | undefined {
   const { elections, places } = state.inside
+  const likely = lastFound < elections.length ? elementAt(elections, lastFound) : undefined
+  if (likely?.record.draft.uuid === uuid) return likely
   const at = positionOf(places, uuidKey(uuid), uuidAt(state))
-  return at === undefined ? undefined : elementAt(elections, at)
+  if (at === undefined) return undefined
+  lastFound = at
+  return elementAt(elections, at)
 }
 
 /** Replaces an election by its sealed new version, or appends a new one. */
@@ -196,8 +211,7 @@ export function withElection(state: State, election: ElectionState): State {
   const root = recordRoot(record)
   const isLive = record.phase !== 'tallied' && record.phase !== 'abandoned'
   const wasLive = live.includes(index)
-  const inside: Inside = {
-    ...state.inside,
+  const inside = changed(state.inside, {
     elections: withElement(elections, index, election),
     places: isNew ? withId(places, uuidKey(record.draft.uuid), index, uuidAt(state)) : places,
     records: isNew ? appended(records, root) : withValue(records, index, root),
@@ -207,8 +221,8 @@ export function withElection(state: State, election: ElectionState): State {
         : isLive
           ? [...live, index].sort((a, b) => a - b)
           : live.filter((other) => other !== index),
-  }
-  return { ...state, inside }
+  })
+  return changed(state, { inside })
 }
 
 export function withConvicted(state: State, conviction: Conviction): State {
@@ -232,6 +246,13 @@ export function beleniosElection(state: State, uuid: string): AnyElection | unde
 
 export function electionCeremony(state: State, uuid: string): Ceremony | undefined {
   return findElection(state, uuid)?.ceremony
+}
+
+/** A number for the voter of a ballot that no other voter of any election has. Undefined if the credential is not on the election's roll. */
+export function voterNumber(state: State, ballot: AnyBallot): number | undefined {
+  const election = findElection(state, ballot.uuid)
+  const place = election?.roll && voterOf(election.roll, ballot)
+  return election === undefined || place === undefined ? undefined : election.index * MAX_VOTERS + place
 }
 
 /** Whether a ballot is on an election's board, even if a later ballot replaced it. */

@@ -141,12 +141,15 @@ export function encodeTransaction(transaction: Transaction): Uint8Array {
 }
 
 export function isEncodedBallot(transaction: Uint8Array): boolean {
-  return transaction[0] === kindByte('ballot')[0]
+  return KINDS[(transaction[0] ?? 0) - FIRST_KIND] === 'ballot'
 }
+
+/** Where a ballot's compact form begins in its transaction: after the kind. */
+export const BALLOT_AT = 1
 
 /** The ballot's compact form within the bytes of its transaction, without a copy. */
 export function encodedBallot(transaction: Uint8Array): Uint8Array {
-  return transaction.subarray(1)
+  return transaction.subarray(BALLOT_AT)
 }
 
 export const decodeTransaction: ssz.Decode<Transaction> = (bytes) => {

@@ -50,20 +50,26 @@ export function transactionIn(block: WholeBlock, id: string): Decoded | undefine
   return indexOf(block).get(id)
 }
 
+/** Decodes a block and its transactions, each by `decode`. */
 export function decodeWholeBlock(
   bytes: Uint8Array,
   electionBy?: FindBelenios,
+  decode: typeof decodeWithId = decodeWithId,
 ): Result<WholeBlock, BlockRejection> {
   const block = decodeBlock(bytes)
-  return block.ok ? withDecoded(block.value, electionBy) : block
+  return block.ok ? withDecoded(block.value, electionBy, decode) : block
 }
 
-export function withDecoded(block: Block, electionBy?: FindBelenios): Result<WholeBlock, BlockRejection> {
+export function withDecoded(
+  block: Block,
+  electionBy?: FindBelenios,
+  decode: typeof decodeWithId = decodeWithId,
+): Result<WholeBlock, BlockRejection> {
   const counted = checkCount(block.transactions)
   if (!counted.ok) return counted
   const transactions: Decoded[] = []
   for (const [index, encoded] of block.transactions.entries()) {
-    const decoded = decodeWithId(encoded, electionBy)
+    const decoded = decode(encoded, electionBy)
     if (!decoded.ok) return refuse('malformed', `transaction ${index}: ${decoded.error.detail}`)
     transactions.push(decoded.value)
   }

@@ -12,7 +12,7 @@ import {
   gossipsub,
   TopicValidatorResult,
 } from '@chainsafe/libp2p-gossipsub'
-import { concat, sha256, utf8 } from '../base/index.ts'
+import { fromHex, sha256HexOf, utf8 } from '../base/index.ts'
 import * as limits from './limits.ts'
 import { topicName } from './names.ts'
 import { TOPIC_LIMITS } from './protocols.ts'
@@ -23,7 +23,7 @@ import { type Sending, sendVotesFirst } from './votes-first.ts'
 /** The id of a message: a hash of topic and content, so that no two messages share an id. */
 export function messageId(topic: string, payload: Uint8Array): Uint8Array {
   // The zero byte marks the end of the topic's name, which contains none.
-  return sha256(concat(utf8(topic), Uint8Array.of(0), payload))
+  return fromHex(sha256HexOf([utf8(`${topic}\0`), payload]))!
 }
 
 const TOPICS: readonly Topic[] = ['transactions', 'consensus', 'blocks']

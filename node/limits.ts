@@ -75,7 +75,7 @@ export const ROOM_SHARE = 8
 export const MAX_POOL_PER_SLOT = 3
 /** Evidence against one validator that may wait at once. Only the first one convicts. */
 export const MAX_POOL_EVIDENCE = 1
-/** Remembered ids of verified ballots outside the pool: those of a proposal and of the last blocks. */
+/** Remembered ids of verified transactions that are not final: those of a full pool and of some proposals. */
 export const MAX_VERIFIED_IDS = 65_536
 /** Remembered ids of ballots with invalid proofs, so that a repeated ballot is not verified again. */
 export const MAX_REFUSED_IDS = 8192
@@ -117,7 +117,7 @@ export const MAX_SUBMITTED_JOBS = 512
 /** Threads that verify ballots. No validator's machine has more cores to spare. */
 export const MAX_VERIFIER_THREADS = 64
 /** Work that a thread gets at once, in milliseconds. Short, so that an urgent ballot does not wait long behind others. */
-export const VERIFIER_BATCH_MS = 20
+export const VERIFIER_BATCH_MS = 40
 /** Ballots in one batch of a thread. Larger batches are not faster for each ballot. */
 export const MAX_VERIFIER_BATCH = 256
 /** Batches of a thread: the current and the next one, so that it never waits for the event loop. */

@@ -178,11 +178,8 @@ function operationsOf(finalised: FinalisedHeight): Operation[] {
     { type: 'put', key: keyIn(BUCKET.block, height), value: pack(finalised.block) },
     { type: 'put', key: keyIn(BUCKET.certificate, height), value: finalised.certificate },
   ]
-  for (const [index, id] of finalised.transactionIds.entries()) {
-    assert(id.length === ID_BYTES, 'a transaction id has 32 bytes')
-    const key = keyIn(BUCKET.transaction, id.subarray(0, INDEXED_BYTES), height, uint32(index))
+  for (const key of placeKeys(finalised.transactionIds, height))
     operations.push({ type: 'put', key, value: NO_VALUE })
-  }
   for (const subject of finalised.subjects) {
     assert(subject.length === ID_BYTES, 'a subject has 32 bytes')
     operations.push({ type: 'put', key: keyIn(BUCKET.subject, subject, height), value: NO_VALUE })
@@ -194,6 +191,21 @@ function operationsOf(finalised: FinalisedHeight): Operation[] {
     )
   }
   return operations
+}
+
+/** The keys of a block's transactions in the index. They share one buffer, because LevelDB would get a new one for each separate array. */
+function placeKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
+  const blank = keyIn(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, uint32(0))
+  const keys = new Uint8Array(ids.length * blank.length)
+  const view = new DataView(keys.buffer)
+  return ids.map((id, index) => {
+    assert(id.length === ID_BYTES, 'a transaction id has 32 bytes')
+    const [from, to] = [index * blank.length, (index + 1) * blank.length]
+    keys.set(blank, from)
+    for (let i = 0; i < INDEXED_BYTES; i++) keys[from + 1 + i] = id[i]!
+    view.setUint32(to - 4, index)
+    return keys.subarray(from, to)
+  })
 }
 
 function placesOf(id: Uint8Array): Range {

@@ -44,6 +44,8 @@ export interface Schema<V> {
   /** May throw {@link Unreadable}. */
   // biome-ignore lint/suspicious/noExplicitAny: as above
   readonly fromSsz: (plain: any) => V
+  /** For the schema of a codec: decoded bytes are views of the encoding. So they keep all of it in memory, and it must not change. */
+  readonly reuseBytes?: true
 }
 
 /** Thrown while a value is decoded, if no value has this encoding. The codec turns it into the refusal `malformed`. */
@@ -52,13 +54,13 @@ export class Unreadable extends Error {
 }
 
 /** The codec of a schema. `decode` refuses more than `maxBytes` at once. `encode` checks no limits; see {@link checkedCodecOf}. */
-export function codecOf<V>({ type, toSsz, fromSsz }: Schema<V>, maxBytes: number): Codec<V> {
+export function codecOf<V>({ type, toSsz, fromSsz, ...options }: Schema<V>, maxBytes: number): Codec<V> {
   return {
     encode: (value) => type.serialize(toSsz(value)),
     decode: (bytes) => {
       if (bytes.length > maxBytes) return refuse('malformed', `${bytes.length} bytes, at most ${maxBytes}`)
       try {
-        const plain = type.deserialize(bytes)
+        const plain = type.deserialize(bytes, options)
         return equalBytes(type.serialize(plain), bytes)
           ? ok(fromSsz(plain))
           : refuse('malformed', 'not the canonical encoding')

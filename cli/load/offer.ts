@@ -11,6 +11,7 @@ import {
   LOAD_BATCH_BALLOTS,
   LOAD_BATCH_BYTES,
   LOAD_GATHER_MS,
+  LOAD_LOOK_MS,
   LOAD_REQUESTS_PER_PEER,
   LOAD_REST_MAX_MS,
   LOAD_REST_MS,
@@ -39,6 +40,9 @@ export interface OfferOptions {
   readonly takers: readonly Taker[]
   readonly book: Book
 }
+
+/** Places of a request that stay free for the ballots that become due while a timer is late. */
+const FULL_MARGIN = 24
 
 interface Desk {
   readonly taker: Taker
@@ -114,7 +118,9 @@ export async function offer(
     }
     const isOver = next === schedule.total && ready.length === 0 && resting.length === 0
     if (isOver && desks.every(({ underWay }) => underWay === 0)) break
-    await sleep(clock, LOAD_GATHER_MS, signal)
+    // Waits less if a full request is due sooner, because a small request for the rest would cost nearly as much.
+    const fullInMs = schedule.dueAt(next + LOAD_BATCH_BALLOTS - FULL_MARGIN) - clock.now()
+    await sleep(clock, Math.min(LOAD_GATHER_MS, Math.max(LOAD_LOOK_MS, fullInMs)), signal)
   }
   return desks.map(({ share }) => ({ ...share }))
 }

@@ -1,10 +1,23 @@
 /** Sums of weighted points on the kernel. It handles one row after the other, and two neighbouring points of a row at a time. */
 import { assert } from '../../base/index.ts'
 import type { WeightedPoints } from '../arithmetic.ts'
+import type { BatchPlan } from '../batch.ts'
+import { COORDINATES_BYTES } from '../coordinates.ts'
 import { ORDER, POINT_BYTES, type Point, pointFromCoordinates, writeCoordinates } from '../group.ts'
+import { batchProgram } from './batch-program.ts'
+import { POINTS_AT_ONCE } from './limits.ts'
 import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
+/** A plan for which only the points beside a record are read. */
+const NO_PROOFS: Omit<BatchPlan, 'points'> = {
+  recordBytes: SCALAR_BYTES,
+  sums: [],
+  written: [],
+  messages: [],
+  signature: { challenge: 0, response: 0 },
+  equations: [],
+}
 
 export function addWeighted(
   memory: KernelMemory,
@@ -17,19 +30,11 @@ export function addWeighted(
   const totals = memory.reserve(count * sizes.point)
   const coordinates = memory.put(writeCoordinates(sums))
   functions.readExtended(totals, coordinates, sums.length)
-  const pairs = memory.reserve(count * sizes.point)
-  const flags = memory.reserve(sums.length)
-  const encoded = memory.reserve(sums.length * POINT_BYTES)
-  const scalar = memory.reserve(SCALAR_BYTES)
-  for (const { points, weight } of rows) {
-    assert(points.length === sums.length * POINT_BYTES, 'a row has a point for each sum')
-    const size = weight < 0n ? -weight : weight
-    assert(size < ORDER, 'a weight is less than the order')
-    memory.write(encoded, points)
-    functions.decode(pairs, flags, encoded, sums.length)
-    if (memory.read(flags, sums.length).some((flag) => flag !== 0)) return undefined
-    memory.writeScalar(scalar, size)
-    functions.addMultiples(totals, pairs, count, scalar, weight < 0n ? 1 : 0)
+  const atOnce = Math.ceil(POINTS_AT_ONCE / Math.max(1, sums.length))
+  for (let from = 0; from < rows.length; from += atOnce) {
+    const mark = memory.mark()
+    if (!addRows(memory, totals, sums.length, rows.slice(from, from + atOnce))) return undefined
+    memory.releaseTo(mark)
   }
   functions.normalise(totals, count, memory.reserve(count * sizes.field))
   functions.writeAffine(coordinates, totals, sums.length)
@@ -37,4 +42,73 @@ export function addWeighted(
   return sums.map((_, i) =>
     pointFromCoordinates(affine.subarray(2 * SCALAR_BYTES * i, 2 * SCALAR_BYTES * (i + 1))),
   )
+}
+
+/** Adds rows of `width` points to the totals. Returns false if a point is not on the curve. */
+function addRows(
+  memory: KernelMemory,
+  totals: number,
+  width: number,
+  rows: readonly WeightedPoints[],
+): boolean {
+  const { functions, sizes } = memory
+  const count = Math.ceil(width / 2)
+  const bytes = width * POINT_BYTES
+  const guessed = fromEighths(memory, width, rows)
+  const decoded = memory.reserve(count * sizes.point)
+  const flags = memory.reserve(width)
+  const encoded = memory.reserve(bytes)
+  const scalar = memory.reserve(SCALAR_BYTES)
+  let written: bigint | undefined
+  let next = 0
+  for (const row of rows) {
+    const { points, weight } = row
+    assert(points.length === bytes, 'a row has a point for each sum')
+    memory.write(encoded, points)
+    const guess = hasEighths(row, width) ? next++ : undefined
+    const isGuessed =
+      guess !== undefined && functions.isSameText(encoded, guessed.encodings + guess * bytes, bytes) !== 0
+    if (!isGuessed) {
+      functions.decode(decoded, flags, encoded, width)
+      if (memory.read(flags, width).some((flag) => flag !== 0)) return false
+    }
+    if (weight !== written) {
+      const size = weight < 0n ? -weight : weight
+      assert(size < ORDER, 'a weight is less than the order')
+      memory.writeScalar(scalar, size)
+      written = weight
+    }
+    const pairs = isGuessed ? guessed.pairs + guess * count * sizes.point : decoded
+    functions.addMultiples(totals, pairs, count, scalar, weight < 0n ? 1 : 0)
+  }
+  return true
+}
+
+function hasEighths({ eighths }: WeightedPoints, width: number): boolean {
+  return width % 2 === 0 && eighths?.length === width * COORDINATES_BYTES
+}
+
+/**
+ * The points that the eighths of some rows give, and their encodings. All are on the curve. So a point whose encoding is in its row is the point of the row.
+ * This takes a sixth of the multiplications of decoding.
+ */
+function fromEighths(
+  memory: KernelMemory,
+  width: number,
+  all: readonly WeightedPoints[],
+): { readonly pairs: number; readonly encodings: number } {
+  const { functions, sizes } = memory
+  const rows = all.filter((row) => hasEighths(row, width))
+  const count = rows.length * Math.floor(width / 2)
+  const pairs = memory.reserve(count * sizes.point)
+  const encodings = memory.reserve(2 * count * POINT_BYTES)
+  if (count === 0) return { pairs, encodings }
+  const source = memory.reserve(2 * count * COORDINATES_BYTES)
+  for (const [i, { eighths }] of rows.entries())
+    memory.write(source + i * width * COORDINATES_BYTES, eighths!)
+  const program = memory.put(batchProgram({ ...NO_PROOFS, points: width }).bytes)
+  functions.openRecords(program, pairs, memory.reserve(rows.length), source, rows.length)
+  functions.normalise(pairs, count, memory.reserve(count * sizes.field))
+  functions.encode(encodings, pairs, 2 * count)
+  return { pairs, encodings }
 }

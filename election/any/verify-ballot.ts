@@ -3,7 +3,7 @@ import { ok, type Result, toHex } from '../../base/index.ts'
 import { arithmetic } from '../../crypto/index.ts'
 import { ballotText } from '../answer-proofs.ts'
 import type { BallotRefusal } from '../types.ts'
-import { faultsOfAnswers, signatureFaults, verifyBallots } from '../verify-ballot.ts'
+import { faultsOfAnswers, signatureFaults, signedPart, verifyBallots } from '../verify-ballot.ts'
 import { shapeProblem } from './answer-shape.ts'
 import { anySignatureText } from './ballot-json.ts'
 import type { BallotProblem } from './ballot-problem.ts'
@@ -34,7 +34,7 @@ export function anyBallotProblems(
     return problem === undefined ? [] : [problem]
   })
   const formed = ballots.flatMap((ballot, index) => (found[index]!.length === 0 ? [{ ballot, index }] : []))
-  const signed = formed.map(({ ballot }) => ({ ...ballot, text: anySignatureText(ballot) }))
+  const signed = formed.map(({ ballot }) => signedPart(ballot, anySignatureText(ballot)))
   for (const [i, faults] of signatureFaults(signed, arithmetic()).entries())
     found[formed[i]!.index]!.push(...faults)
   const answers = formed.flatMap(({ ballot, index }) => {

@@ -16,16 +16,19 @@ const ACCELERATOR: ssz.Schema<Uint8Array | undefined> = ssz.converted(
   (accelerator) => accelerator ?? new Uint8Array(),
   (bytes) => (bytes.length === 0 ? undefined : bytes),
 )
-/** Gossip `transactions`, request of `submit`, and a chunk of the response of `offered`. The caller must respect the limits MAX_BATCH_*. */
+/** Gossip `transactions`, request of `submit`, and a chunk of the response of `offered`. The caller must respect the limits MAX_BATCH_*. Decoded parts are views of the message. */
 export const BATCH: Message<readonly OfferedTransaction[]> = message(
   'batch of transactions',
-  ssz.listOf(
-    ssz.container<OfferedTransaction>({
-      bytes: ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES),
-      accelerator: ACCELERATOR,
-    }),
-    limits.MAX_BATCH_TRANSACTIONS,
-  ),
+  {
+    reuseBytes: true,
+    ...ssz.listOf(
+      ssz.container<OfferedTransaction>({
+        bytes: ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES),
+        accelerator: ACCELERATOR,
+      }),
+      limits.MAX_BATCH_TRANSACTIONS,
+    ),
+  },
   limits.MAX_BATCH_BYTES,
 )
 export const encodeTransactionBatch: ssz.Encode<readonly OfferedTransaction[]> = BATCH.encode
@@ -65,6 +68,8 @@ export const decodeOutcomes: ssz.Decode<readonly SubmitOutcome[]> = OUTCOMES.dec
 
 /** Cuts a text for people at MAX_DETAIL_BYTES of UTF-8, between two characters. */
 export function cutText(text: string): string {
+  // A code unit takes at most three bytes.
+  if (3 * text.length <= limits.MAX_DETAIL_BYTES) return text
   const bytes = utf8(text)
   if (bytes.length <= limits.MAX_DETAIL_BYTES) return text
   // With `stream`, the decoder leaves out an incomplete character at the end.

@@ -8,7 +8,14 @@ import { Budget, ok, RecentMap, type Refusal, type Result, refuse } from '../../
 import type { Evidence, Message, Signed, Statement } from '../../consensus/index.ts'
 import { authenticate, decodeMessage } from '../../consensus/index.ts'
 import { sha256Hex } from '../../crypto/index.ts'
-import { type Decoded, decodeReferring, type ReferringBlock, type WholeBlock } from '../../ledger/index.ts'
+import {
+  beleniosElection,
+  type Decoded,
+  decodeReferring,
+  type FindBelenios,
+  type ReferringBlock,
+  type WholeBlock,
+} from '../../ledger/index.ts'
 import { decodeEnvelope, type PeerName, type Transport, type Verdict } from '../../network/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import type { Committed } from '../chain/chain.ts'
@@ -70,7 +77,8 @@ export class Agreement {
     this.#evidence = new EvidenceSubmitter(options, dependencies)
     this.#acceptance = key && new SeatAcceptance(networkId, key, dependencies)
     const find = (id: string): Decoded | undefined => this.transaction(id)
-    this.#assembly = new Assembly({ ...dependencies, find, nodes: () => sync.nodes() })
+    const electionBy: FindBelenios = (uuid) => beleniosElection(dependencies.chain.state(), uuid)
+    this.#assembly = new Assembly({ ...dependencies, find, electionBy, nodes: () => sync.nodes() })
     this.#runner = new Runner(options, {
       ...dependencies,
       proposer: new Proposer(() => validatorSets.genesis().parameters, dependencies),

@@ -8,8 +8,8 @@
  */
 import { setMaxListeners } from 'node:events'
 import { fromHex, RecentMap } from '../../base/index.ts'
-import type { Decoded, ReferringBlock, WholeBlock } from '../../ledger/index.ts'
-import { decodeWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../ledger/index.ts'
+import type { Decoded, FindBelenios, ReferringBlock, WholeBlock } from '../../ledger/index.ts'
+import { decodeSparingWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../ledger/index.ts'
 import { NetworkError, type PeerName } from '../../network/index.ts'
 import type { CommonParts } from '../chain/chain.ts'
 import { sleep } from '../clock.ts'
@@ -28,6 +28,7 @@ import { TransactionsById } from './transactions-by-id.ts'
 
 export interface AssemblyDependencies extends Omit<CommonParts, 'chain'> {
   readonly find: (id: string) => Decoded | undefined
+  readonly electionBy?: FindBelenios
   readonly nodes: () => readonly PeerName[]
 }
 
@@ -155,14 +156,14 @@ export class Assembly {
   ): Promise<void> {
     const wanted = [...missing].filter((id) => !fetched.has(id)).map((id) => fromHex(id, 32)!)
     if (wanted.length === 0) return
-    const { clock } = this.#dependencies
+    const { clock, electionBy } = this.#dependencies
     const askedAt = clock.monotonic()
     let bytes = 0
     try {
       for await (const offered of this.#transactions.ask(peer, wanted, signal)) {
         if (bytes === 0) this.#noteAnswer(peer, clock.monotonic() - askedAt)
         bytes += offered.bytes.length
-        const decoded = decodeWithId(offered.bytes)
+        const decoded = decodeSparingWithId(offered.bytes, electionBy)
         // The node did not ask for this transaction, or the answer is too long.
         if (!decoded.ok || !missing.has(decoded.value.id) || bytes > MAX_BLOCK_BYTES) return
         const { accelerator } = offered

@@ -52,7 +52,10 @@ export class Runner {
       hasWork: () => pool.size > 0,
       onWork: (height) => this.#work(height),
     })
-    pool.onAdded(() => this.#pace.reconsider())
+    // Only the first transaction changes when a height begins.
+    pool.onAdded(() => {
+      if (pool.size === 1) this.#pace.reconsider()
+    })
   }
 
   start(): Promise<void> {

@@ -6,6 +6,7 @@ import {
   beleniosElection,
   blockId,
   decodeBlock,
+  decodeSparingWithId,
   decodeWholeBlock,
   validatorsRoot,
 } from '../../ledger/index.ts'
@@ -80,7 +81,7 @@ export async function commitProven(
   const { chain } = dependencies
   if (height === chain.height() && id !== toHex(chain.state().head.id)) throw fork(height)
   if (height !== chain.height() + 1) return
-  const block = decodeWholeBlock(bytes, (uuid) => beleniosElection(chain.state(), uuid))
+  const block = decodeWholeBlock(bytes, (uuid) => beleniosElection(chain.state(), uuid), decodeSparingWithId)
   await commitNext(block, certificate, proofsBy, dependencies)
 }
 

@@ -249,6 +249,8 @@ export class Chain {
     this.#head = { header: block.header, certificate: encoded }
     this.#committedAt = this.#dependencies.clock.monotonic()
     this.#executed.clear()
+    // No later block can have these transactions. Only the check of deferred proofs would ask for them again.
+    if (this.proofsVerifiedTo() === height) for (const { id } of block.transactions) this.#verified.delete(id)
     const state = this.#state
     for (const listener of this.#listeners) {
       listener({ height, block, certificate: encoded, round: certificate.round, state })

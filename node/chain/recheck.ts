@@ -6,7 +6,7 @@
  * It has the lowest priority: it works only while the node is caught up, and the verifier takes its ballots only when no others wait.
  */
 import { assert } from '../../base/index.ts'
-import { beleniosElection, decodeBlock, decodeWithId, type FindBelenios } from '../../ledger/index.ts'
+import { beleniosElection, decodeBlock, decodeSparingWithId, type FindBelenios } from '../../ledger/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { RECHECK_BALLOTS, RECHECK_BLOCKS, SYNC_PROGRESS_MS } from '../limits.ts'
@@ -126,7 +126,7 @@ export class Recheck {
     // An election's keys and rules are fixed when it opens, so the current state gives the same result as the state at that height.
     const electionBy: FindBelenios = (uuid) => beleniosElection(chain.state(), uuid)
     for (const encoded of block.value.transactions) {
-      const decoded = decodeWithId(encoded, electionBy)
+      const decoded = decodeSparingWithId(encoded, electionBy)
       if (!decoded.ok) return undefined
       const { transaction, id } = decoded.value
       if (transaction.kind !== 'ballot') continue

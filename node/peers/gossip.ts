@@ -2,14 +2,21 @@
  * Receives gossip and announces final blocks. Verdicts: `accept` for new and valid messages; `reject` for messages that no honest peer forwards in any state;
  * `ignore` for all others (known, outdated, too early, no space).
  */
+import { equalBytes } from '../../base/index.ts'
 import { proposerOf } from '../../consensus/index.ts'
-import { decodeReferring, encodeReferring } from '../../ledger/index.ts'
+import {
+  type BlockHeader,
+  blockId,
+  decodeHeaderOf,
+  decodeReferring,
+  encodeReferring,
+} from '../../ledger/index.ts'
 import type { PeerName, Verdict } from '../../network/index.ts'
 import { decodeCertifiedBlock, decodeTransactionBatch, encodeCertifiedBlock } from '../../network/index.ts'
 import type { Agreement } from '../agreement/agreement.ts'
 import type { AgreementOptions } from '../agreement/validator-sets.ts'
 import { importAnnounced } from '../chain/block-import.ts'
-import type { Committed, CommonParts } from '../chain/chain.ts'
+import type { Chain, Committed, CommonParts } from '../chain/chain.ts'
 import { isNeverValid } from '../pool/entry.ts'
 import type { Pool } from '../pool/pool.ts'
 import type { Sync } from '../sync/sync.ts'
@@ -47,6 +54,9 @@ async function receiveBlock(
 ): Promise<Verdict> {
   const certified = decodeCertifiedBlock(payload)
   if (!certified.ok) return 'reject'
+  // A validator has nearly every announced block already, and need not read its thousands of ids.
+  const header = decodeHeaderOf(certified.value.block)
+  if (header.ok && isCommitted(header.value, chain)) return 'ignore'
   const block = decodeReferring(certified.value.block)
   if (!block.ok) return 'reject'
   const { height } = block.value.header
@@ -62,6 +72,10 @@ async function receiveBlock(
     onFailure(error)
     return 'ignore'
   }
+}
+
+function isCommitted(header: BlockHeader, chain: Chain): boolean {
+  return header.height === chain.height() && equalBytes(blockId(header), chain.state().head.id)
 }
 
 /** Announces a final block to nodes that take no part in agreement. Only the proposer of the round in which it became final does this. */

@@ -9,7 +9,6 @@
  */
 import type { Transaction } from '../../ledger/index.ts'
 import { ROOM_SHARE } from '../limits.ts'
-import type { QueueFill } from '../meter.ts'
 import type { PoolEntry } from './entry.ts'
 
 /** Key for transactions without an election, for example drafts, evidence and governance. They take turns like an election. */
@@ -29,12 +28,11 @@ interface Part {
   readonly waiting: Map<string, PoolEntry>
 }
 
-/** Length and limit of a quantity in the whole pool. */
-export type Fill = Omit<QueueFill, 'queue'>
+/** What is left in the whole pool. */
+export type Space = Readonly<Omit<Part, 'waiting'>>
 
 /** Whether there is space for `more`, and an election that already uses `own` may have it. */
-function fits(own: number, more: number, { length, limit }: Fill): boolean {
-  const left = limit - length
+function fits(own: number, more: number, left: number): boolean {
   return more <= left && own + more <= ROOM_SHARE * left
 }
 
@@ -42,8 +40,8 @@ export class PoolElections {
   /** The elections with transactions in the pool, in the order of their turns. */
   readonly #parts = new Map<string, Part>()
 
-  /** Whether an election may add one transaction of this size. The limits are for transactions, bytes, and transactions being verified. */
-  hasRoom(election: string, size: number, [count, bytes, arriving]: readonly [Fill, Fill, Fill]): boolean {
+  /** Whether an election may add one transaction of this size. */
+  hasRoom(election: string, size: number, { count, bytes, arriving }: Space): boolean {
     const part = this.#parts.get(election)
     return (
       fits(part?.count ?? 0, 1, count) &&

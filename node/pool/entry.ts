@@ -1,6 +1,14 @@
 /** The pool's entries, the outcomes of offered transactions, and which transactions share a limit. */
-import { toHex } from '../../base/index.ts'
-import type { Decoded, RejectionCode, Transaction } from '../../ledger/index.ts'
+import { toHex, unwrap } from '../../base/index.ts'
+import {
+  type Decoded,
+  decodeSparing,
+  type FindBelenios,
+  type RejectionCode,
+  type State,
+  type Transaction,
+  voterNumber,
+} from '../../ledger/index.ts'
 
 export interface PoolOutcome {
   /** `known`: the transaction waits in the pool or is final. `busy`: no space at the moment, try again. */
@@ -10,10 +18,33 @@ export interface PoolOutcome {
   readonly hasWrongAccelerator?: true
 }
 
+/** See {@link slotOf}. */
+export type Slot = string | number
+
 export interface PoolEntry extends Decoded {
   /** The transaction came from a client or from this node, not by gossip, so this node must distribute it. */
   readonly isOurs: boolean
-  readonly slot: string | undefined
+  readonly slot: Slot | undefined
+}
+
+/** Whether these entries are less than half of the message of which their bytes are views. Then they would keep far more memory than the pool counts. */
+export function areSparse(entries: readonly PoolEntry[]): boolean {
+  const used = entries.reduce(
+    (sum, { bytes, accelerator }) => sum + bytes.length + (accelerator?.length ?? 0),
+    0,
+  )
+  return entries.some(({ bytes }) => bytes.buffer.byteLength > 2 * used)
+}
+
+/** The same entry with bytes of its own. */
+export function detached(entry: PoolEntry, electionBy: FindBelenios): PoolEntry {
+  const { hash, id, isOurs, slot } = entry
+  const bytes = new Uint8Array(entry.bytes)
+  // Only ballots refer to their bytes.
+  const transaction =
+    entry.transaction.kind === 'ballot' ? unwrap(decodeSparing(bytes, electionBy)) : entry.transaction
+  const accelerator = entry.accelerator && new Uint8Array(entry.accelerator)
+  return { transaction, bytes, hash, id, isOurs, slot, accelerator }
 }
 
 /** Rejections that hold in every state. A peer that forwards such a transaction did not check it. */
@@ -46,10 +77,10 @@ export function isNeverValid(code: PoolOutcome['code']): boolean {
  * against one validator, and one validator's motions, approvals and acceptances. Undefined for transactions with other limits: rolls and strikes have many
  * chunks, and drafts need an administrator.
  */
-export function slotOf(transaction: Transaction): string | undefined {
+export function slotOf(transaction: Transaction, state: State): Slot | undefined {
   switch (transaction.kind) {
     case 'ballot':
-      return `${transaction.ballot.uuid}/${toHex(transaction.ballot.credential)}`
+      return voterNumber(state, transaction.ballot)
     case 'evidence':
       return `evidence/${toHex(transaction.validator)}`
     case 'motion':

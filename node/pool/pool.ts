@@ -4,12 +4,12 @@
  * gossip, proposal and execution together verify a ballot once.
  */
 import { assert, Budget, RecentMap, type Result } from '../../base/index.ts'
-import type { Decoded, Rejection, State, Transaction } from '../../ledger/index.ts'
+import type { Decoded, FindBelenios, Rejection, State, Transaction } from '../../ledger/index.ts'
 import {
   beleniosElection,
   carried,
   checkTransaction,
-  decodeTransaction,
+  decodeSparing,
   electionRecord,
   isOnBoard,
 } from '../../ledger/index.ts'
@@ -31,7 +31,16 @@ import {
 } from '../limits.ts'
 import type { Meter, QueueFill } from '../meter.ts'
 import { electionIn, PoolElections } from './elections.ts'
-import { isNeverValid, MAY_BECOME_VALID, type PoolEntry, type PoolOutcome, slotOf } from './entry.ts'
+import {
+  areSparse,
+  detached,
+  isNeverValid,
+  MAY_BECOME_VALID,
+  type PoolEntry,
+  type PoolOutcome,
+  type Slot,
+  slotOf,
+} from './entry.ts'
 import { type Verification, type VerificationDependencies, verifyEntries } from './verification.ts'
 
 /** Tests can lower the limits. */
@@ -57,7 +66,7 @@ export class Pool {
   readonly #arriving = new Map<string, Arriving>()
   readonly #elections = new PoolElections()
   /** Number of transactions in each slot, waiting or being verified. */
-  readonly #perSlot = new Map<string, number>()
+  readonly #perSlot = new Map<Slot, number>()
   readonly #refused = new RecentMap<PoolOutcome>(MAX_REFUSED_IDS)
   readonly #budget = new Budget({
     perSecond: PEER_TRANSACTIONS_PER_SECOND,
@@ -65,6 +74,7 @@ export class Pool {
     keys: MAX_PEER_BUDGETS,
   })
   readonly #listeners: ((entry: PoolEntry) => void)[] = []
+  readonly #electionBy: FindBelenios = (uuid) => beleniosElection(this.#chain.state(), uuid)
   #bytes = 0
   #arrivingBytes = 0
 
@@ -168,6 +178,9 @@ export class Pool {
     for (const { entries, done } of verifyEntries(arriving, this.#dependencies)) {
       const settled = done
         .then((results) => {
+          const valid = entries.filter((_, i) => results[i]!.fault === undefined)
+          if (areSparse(valid.map(({ entry }) => entry)))
+            for (const one of valid) one.entry = detached(one.entry, this.#electionBy)
           for (const [i, one] of entries.entries()) one.outcome = this.#settle(one, results[i]!, from)
         })
         .finally(() => {
@@ -190,12 +203,12 @@ export class Pool {
     arriving: Arriving[],
     limit: number,
   ): Received {
-    const form = decodeTransaction(bytes)
+    const form = decodeSparing(bytes, this.#electionBy)
     if (!form.ok) return form.error
     const transaction = form.value
     // Check capacity before costly work, because under overload most transactions are refused and sent again.
     if (!this.#hasRoom(transaction, bytes.length, limit)) return BUSY
-    const decoded = carried(transaction, bytes, (uuid) => beleniosElection(this.#chain.state(), uuid))
+    const decoded = carried(transaction, bytes)
     const { id } = decoded
     const known = this.#known(id)
     if (known !== undefined) return known
@@ -203,7 +216,7 @@ export class Pool {
     if (earlier !== undefined) return { repeats: earlier }
     const cheap = this.#refusal(decoded)
     if (cheap !== undefined) return cheap
-    const slot = slotOf(transaction)
+    const slot = slotOf(transaction, this.#chain.state())
     const most = transaction.kind === 'evidence' ? MAX_POOL_EVIDENCE : MAX_POOL_PER_SLOT
     if (slot !== undefined && (this.#perSlot.get(slot) ?? 0) >= most)
       return { code: 'busy', detail: 'others for the same purpose wait for a block' }
@@ -228,8 +241,11 @@ export class Pool {
   }
 
   #hasRoom(transaction: Transaction, size: number, limit: number): boolean {
-    const arriving = { length: this.#arriving.size, limit }
-    const hasRoom = this.#elections.hasRoom(electionIn(transaction), size, [...this.queues(), arriving])
+    const hasRoom = this.#elections.hasRoom(electionIn(transaction), size, {
+      count: this.#limits.maxTransactions - this.#entries.size - this.#arriving.size,
+      bytes: this.#limits.maxBytes - this.#bytes - this.#arrivingBytes,
+      arriving: limit - this.#arriving.size,
+    })
     if (!hasRoom && transaction.kind === 'ballot') this.#dependencies.meter.turnedAway(1)
     return hasRoom
   }
@@ -334,7 +350,7 @@ async function outcomesOf(received: readonly Received[]): Promise<readonly PoolO
 
 /** A transaction whose proofs are being verified. */
 interface Arriving {
-  readonly entry: PoolEntry
+  entry: PoolEntry
   /** The head's state when the ledger's cheap checks passed. */
   readonly state: State
   /** Set when the verification begins; resolves when it is over. */

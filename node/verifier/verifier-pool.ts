@@ -9,7 +9,7 @@
  */
 import type { Worker } from 'node:worker_threads'
 import { assert, concatAll, ok, toHex } from '../../base/index.ts'
-import type { AnyElection, BallotOutcome } from '../../election/index.ts'
+import type { AnyElection, BallotOutcome, BallotRefusal } from '../../election/index.ts'
 import { NodeError } from '../error.ts'
 import {
   MAX_BALLOT_TRIES,
@@ -71,13 +71,10 @@ class VerifierPool implements BallotVerifier {
   readonly #maxJobs: number
   readonly #meter: Meter
   readonly #threads = new Set<Thread>()
-  /** The waiting ballots by urgency, then by id, in order of arrival. */
-  readonly #queues: Readonly<Record<Urgency, Map<string, Item>>> = {
-    urgent: new Map(),
-    normal: new Map(),
-    background: new Map(),
-  }
-  readonly #underWay = new Map<string, Item>()
+  /** The waiting ballots by urgency, in order of arrival. */
+  readonly #queues: Readonly<Record<Urgency, Item[]>> = { urgent: [], normal: [], background: [] }
+  /** The ballots that wait or are being verified, by id. */
+  readonly #items = new Map<string, Item>()
   #waiting: (() => void)[] = []
   #numbers = 0
   /** Average time for a ballot in milliseconds. The initial value is a guess. */
@@ -95,16 +92,17 @@ class VerifierPool implements BallotVerifier {
   }
 
   verify(jobs: readonly BallotJob[], urgency: Urgency): Promise<readonly BallotOutcome[] | 'busy'> {
-    const isFull = urgency !== 'urgent' && this.#queues[urgency].size + jobs.length > this.#maxJobs
+    const isFull = urgency !== 'urgent' && this.#queues[urgency].length + jobs.length > this.#maxJobs
     if (isFull) this.#meter.turnedAway(jobs.length)
     if (this.#isStopped || isFull) return Promise.resolve('busy')
     return new Promise((resolve) => {
       const given: BallotOutcome[] = []
       let missing = jobs.length
       let isBusy = false
+      const since = performance.now()
       // One promise for the whole call, because a promise for each ballot would cost several objects.
       for (const [index, job] of jobs.entries()) {
-        this.#enqueue(job, urgency, (verdict) => {
+        this.#enqueue(job, urgency, since, (verdict) => {
           if (verdict === 'busy') isBusy = true
           else given[index] = verdict
           missing--
@@ -117,8 +115,7 @@ class VerifierPool implements BallotVerifier {
   }
 
   pending(): number {
-    const background = [...this.#underWay.values()].filter(({ urgency }) => urgency === 'background').length
-    return this.#queues.urgent.size + this.#queues.normal.size + this.#underWay.size - background
+    return [...this.#items.values()].filter(({ urgency }) => urgency !== 'background').length
   }
 
   room(): Promise<void> {
@@ -131,16 +128,15 @@ class VerifierPool implements BallotVerifier {
     const threads = [...this.#threads]
     this.#threads.clear()
     await Promise.all(threads.map(({ worker }) => worker.terminate()))
-    const items = [...this.#underWay.values()]
-    for (const queue of Object.values(this.#queues)) items.push(...queue.values())
-    for (const queue of Object.values(this.#queues)) queue.clear()
-    this.#underWay.clear()
+    const items = [...this.#items.values()]
+    for (const queue of Object.values(this.#queues)) queue.length = 0
+    this.#items.clear()
     for (const { done } of items) for (const tell of done) tell('busy')
     this.#tellWaiting()
   }
 
   #hasRoom(): boolean {
-    return this.#queues.normal.size < this.#maxJobs / 2
+    return this.#queues.normal.length < this.#maxJobs / 2
   }
 
   #tellWaiting(): void {
@@ -150,20 +146,19 @@ class VerifierPool implements BallotVerifier {
     for (const tell of waiting) tell()
   }
 
-  #enqueue(job: BallotJob, urgency: Urgency, done: (verdict: Verdict) => void): void {
-    const { urgent, normal, background } = this.#queues
-    const { id } = job
-    const known = this.#underWay.get(id) ?? urgent.get(id) ?? normal.get(id) ?? background.get(id)
+  #enqueue(job: BallotJob, urgency: Urgency, since: number, done: (verdict: Verdict) => void): void {
+    const known = this.#items.get(job.id)
     if (known === undefined) {
-      const since = performance.now()
-      this.#queues[urgency].set(id, { job, urgency, isUnderWay: false, tries: 0, done: [done], since })
+      const item: Item = { job, urgency, isUnderWay: false, tries: 0, done: [done], since }
+      this.#items.set(job.id, item)
+      this.#queues[urgency].push(item)
       return
     }
     known.done.push(done)
     if (URGENCIES.indexOf(urgency) >= URGENCIES.indexOf(known.urgency)) return
     if (!known.isUnderWay) {
-      this.#queues[known.urgency].delete(id)
-      this.#queues[urgency].set(id, known)
+      const queue = this.#queues[known.urgency]
+      this.#queues[urgency].push(...queue.splice(queue.indexOf(known), 1))
     }
     known.urgency = urgency
   }
@@ -181,20 +176,12 @@ class VerifierPool implements BallotVerifier {
 
   /** The next batch: the most urgent ballots, as many as a thread verifies in VERIFIER_BATCH_MS. A ballot whose thread died goes alone. */
   #nextItems(): readonly Item[] {
-    const queue = URGENCIES.map((urgency) => this.#queues[urgency]).find(({ size }) => size > 0)
+    const queue = URGENCIES.map((urgency) => this.#queues[urgency]).find(({ length }) => length > 0)
     if (queue === undefined) return []
     const most = Math.max(1, Math.min(MAX_VERIFIER_BATCH, Math.floor(VERIFIER_BATCH_MS / this.#ballotMs)))
-    const items: Item[] = []
-    for (const item of queue.values()) {
-      if (items.length >= most || (item.tries > 0 && items.length > 0)) break
-      items.push(item)
-      if (item.tries > 0) break
-    }
-    for (const item of items) {
-      queue.delete(item.job.id)
-      item.isUnderWay = true
-      this.#underWay.set(item.job.id, item)
-    }
+    const tried = queue.findIndex(({ tries }) => tries > 0)
+    const items = queue.splice(0, tried === -1 ? most : Math.min(most, Math.max(1, tried)))
+    for (const item of items) item.isUnderWay = true
     return items
   }
 
@@ -206,9 +193,11 @@ class VerifierPool implements BallotVerifier {
       thread.known.add(hash, election, true)
       return { hash, json: election.json, ballots: length }
     })
-    const items = [...groups.values()].flat()
-    const bytes = concatAll(items.flatMap(({ job }) => [job.encoded, job.accelerator ?? NO_ACCELERATOR]))
-    const lengths = items.flatMap(({ job }) => [job.encoded.length, job.accelerator?.length ?? 0])
+    const items = ([] as Item[]).concat(...groups.values())
+    const parts: Uint8Array[] = []
+    for (const { job } of items) parts.push(job.encoded, job.accelerator ?? NO_ACCELERATOR)
+    const bytes = concatAll(parts)
+    const lengths = parts.map(({ length }) => length)
     const batch: Batch = {
       number,
       elections,
@@ -244,13 +233,9 @@ class VerifierPool implements BallotVerifier {
     this.#meter.verified({ ballots: items.length, urgency, waitedMs, tookMs })
     thread.since = now
     for (const [index, { job, done }] of items.entries()) {
-      this.#underWay.delete(job.id)
-      const fault = faults[index]
-      const verdict: BallotOutcome['verdict'] =
-        fault === null || fault === undefined ? ok(undefined) : { ok: false, error: fault }
-      const accelerator = accelerators[index] ?? 'none'
-      const own = made[index] ?? undefined
-      for (const tell of done) tell({ verdict, accelerator, ...(own === undefined ? {} : { made: own }) })
+      this.#items.delete(job.id)
+      const outcome = outcomeOf(faults[index] ?? null, accelerators[index] ?? 'none', made[index] ?? null)
+      for (const tell of done) tell(outcome)
     }
     this.#dispatch()
     this.#tellWaiting()
@@ -262,7 +247,6 @@ class VerifierPool implements BallotVerifier {
     const { logger, onFailure } = this.#options
     logger.warn('a thread that verifies ballots died', { reason })
     const items = [...thread.batches.values()].flat()
-    for (const item of items) this.#underWay.delete(item.job.id)
     for (const urgency of URGENCIES) this.#putBack(urgency, items)
     this.#lifeless++
     if (this.#lifeless >= MAX_LIFELESS_THREADS) {
@@ -274,17 +258,28 @@ class VerifierPool implements BallotVerifier {
   }
 
   #putBack(urgency: Urgency, items: readonly Item[]): void {
-    const queue = this.#queues[urgency]
-    const others = [...queue]
-    queue.clear()
+    const again: Item[] = []
     for (const item of items.filter((one) => one.urgency === urgency)) {
       item.tries++
       item.isUnderWay = false
-      if (item.tries < MAX_BALLOT_TRIES) queue.set(item.job.id, item)
-      else for (const tell of item.done) tell('busy')
+      if (item.tries < MAX_BALLOT_TRIES) {
+        again.push(item)
+        continue
+      }
+      this.#items.delete(item.job.id)
+      for (const tell of item.done) tell('busy')
     }
-    for (const [id, item] of others) queue.set(id, item)
+    this.#queues[urgency].unshift(...again)
   }
+}
+
+function outcomeOf(
+  fault: BallotRefusal | null,
+  accelerator: BallotOutcome['accelerator'],
+  made: Uint8Array | null,
+): BallotOutcome {
+  const verdict: BallotOutcome['verdict'] = fault === null ? ok(undefined) : { ok: false, error: fault }
+  return made === null ? { verdict, accelerator } : { verdict, accelerator, made }
 }
 
 /** Groups ballots by election, because each election goes to the thread once in a batch. */

@@ -45,7 +45,15 @@ export async function buildProgram(): Promise<readonly string[]> {
     logLevel: 'warning',
     external: EXTERNAL,
   })
-  for (const name of await readdir(modules)) await buildModule(join(modules, name))
+  const texts = new Map<string, string>()
+  for (const name of await readdir(modules))
+    texts.set(`./${name}`, await readFile(join(modules, name), 'utf8'))
+  const variables = new Map([...texts].map(([name, text]) => [name, exportedVariables(text)]))
+  for (const [name, text] of texts)
+    await buildModule(
+      join(modules, name),
+      withConstantImports(withPlainExports(text, variables.get(name)!), variables),
+    )
 
   await build({
     absWorkingDir: ROOT,
@@ -68,8 +76,8 @@ export async function buildProgram(): Promise<readonly string[]> {
 }
 
 /** Turns a module into the function that the loader calls, and writes V8's compiled code next to it. */
-async function buildModule(file: string): Promise<void> {
-  const { code } = await transform(withPlainExports(await readFile(file, 'utf8')), {
+async function buildModule(file: string, text: string): Promise<void> {
+  const { code } = await transform(text, {
     format: 'cjs',
     platform: 'node',
     target: TARGET,
@@ -95,14 +103,43 @@ async function buildModule(file: string): Promise<void> {
  * Makes the module export values. esbuild would turn its `export` into getters, because exported variables can change, and each use from another
  * module would then call a function. Only variables that are assigned after their declaration get a getter.
  */
-function withPlainExports(text: string): string {
-  return text.replace(/\nexport \{([^}]*)\};/, (_, exported: string) => {
-    const names = exported.split(',').map((one) => one.trim().split(' as '))
-    const values = names.map(([own = '', name = own]) =>
-      isAssigned(text, own) ? `get ${name}() { return ${own} }` : `${name}: ${own}`,
+function withPlainExports(text: string, variables: ReadonlySet<string>): string {
+  return text.replace(EXPORTS, (_, exported: string) => {
+    const values = namesIn(exported).map(([own, name]) =>
+      variables.has(name) ? `get ${name}() { return ${own} }` : `${name}: ${own}`,
     )
     return `\nmodule.exports = { __esModule: true, ${values.join(', ')} };`
   })
+}
+
+/**
+ * Makes constants of the imports that cannot change. esbuild would read each from the other module's exports at every use, and V8 keeps an object with so
+ * many properties as a hash table. Modules do not import each other in a circle, so the values are there.
+ */
+function withConstantImports(text: string, variables: ReadonlyMap<string, ReadonlySet<string>>): string {
+  return text.replace(/^import \{([^}]*)\} from "(\.\/[^"]*)";$/gm, (_, imported: string, from: string) => {
+    const names = namesIn(imported)
+    const isVariable = ([name]: readonly [string, string]): boolean => variables.get(from)!.has(name)
+    const changing = names.filter(isVariable).map((pair) => pair.join(' as '))
+    const constant = names.filter((pair) => !isVariable(pair)).map((pair) => pair.join(': '))
+    return `import { ${changing.join(', ')} } from "${from}"; const { ${constant.join(', ')} } = require("${from}");`
+  })
+}
+
+const EXPORTS = /\nexport \{([^}]*)\};/
+
+/** The names in the braces of an import or export: those before and after `as`. */
+function namesIn(list: string): readonly (readonly [string, string])[] {
+  return list.split(',').map((one) => {
+    const [first = '', second = first] = one.trim().split(' as ')
+    return [first, second]
+  })
+}
+
+/** The exports of a module that may change after it has run. */
+function exportedVariables(text: string): ReadonlySet<string> {
+  const names = namesIn(EXPORTS.exec(text)?.[1] ?? '')
+  return new Set(names.filter(([own]) => own !== '' && isAssigned(text, own)).map(([, name]) => name))
 }
 
 /** Whether a variable may be assigned after its declaration. If in doubt, returns true. */

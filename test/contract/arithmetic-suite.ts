@@ -258,6 +258,34 @@ export function arithmeticSuite(name: string, create: () => Arithmetic, share = 
       )
     })
 
+    it('adds the same with right eighths of the points, with wrong ones, and with any bytes for them', () => {
+      const eighths = [3n, 5n, 7n, 11n].map((scalar) => times(GENERATOR, scalar))
+      const points = eighths.map((eighth) => times(eighth, 8n))
+      const sums = points.map(() => GENERATOR)
+      const right = encodeCoordinates(eighths)
+      const offered = [
+        right,
+        encodeCoordinates(eighths.map((eighth, i) => eighth.add(TORSION_POINTS[i]!))),
+        encodeCoordinates(eighths.toReversed()),
+        encodeCoordinates(eighths.with(3, eighths[3]!.negate())),
+        encodeCoordinates(points),
+        right.with(200, right[200]! ^ 1),
+        right.subarray(1),
+        new Uint8Array(right.length),
+        new Uint8Array(right.length).fill(255),
+        undefined,
+      ]
+      // More rows than an adapter handles at once.
+      const rows = Array.from({ length: 27 }, (_, i) =>
+        offered.map((eighths) => ({ ...encodedRow({ points, weight: i % 3 === 0 ? -1n : 2n }), eighths })),
+      ).flat()
+      const total = rows.reduce((sum, { weight }) => sum + weight, 0n)
+      const expected = points.map((point) => times(point, total).add(GENERATOR))
+      assert.deepEqual(arithmetic.addWeighted(sums, rows)?.map(encodePoint), expected.map(encodePoint))
+      const bad = { points: new Uint8Array(32 * points.length).fill(255), weight: 1n, eighths: right }
+      assert.equal(arithmetic.addWeighted(sums, [bad]), undefined)
+    })
+
     it('doubles what it adds to itself, and comes to the neutral element from the opposite', () => {
       const point = times(GENERATOR, 987_654_321n)
       const row = (weight: bigint) => [{ points: encodePoint(point), weight }]

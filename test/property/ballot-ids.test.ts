@@ -7,7 +7,7 @@ import { KERNEL_KINDS } from '../../crypto/kernel/kinds.ts'
 import { createKernelMemory } from '../../crypto/kernel/memory.ts'
 import { createPlainArithmetic } from '../../crypto/plain-arithmetic.ts'
 import { ballotPlan, isRecord } from '../../election/batch-plan.ts'
-import { ballotIdOf, ballotJson, decodeBallot, encodeBallot } from '../../election/index.ts'
+import { ballotId, ballotJson, decodeBallot, EncodedBallot, encodeBallot } from '../../election/index.ts'
 import { aBallot, anElection, aVoter } from '../support/election/builders.ts'
 import { aCase, DAMAGE } from '../support/election/random-ballots.ts'
 
@@ -27,8 +27,10 @@ describe('the id of a ballot out of its compact form', () => {
         for (const one of [ballot, ...DAMAGE.map((damage) => damage(ballot, dice, voter))]) {
           const expected = sha256(ballotJson(one))
           const encoded = encodeBallot(one)
-          for (const claimed of [election, anElection(another)])
-            assert.deepEqual(ballotIdOf(claimed, unwrap(decodeBallot(encoded)), encoded), expected)
+          for (const claimed of [election, anElection(another)]) {
+            const read = EncodedBallot.read(encoded, 0, () => claimed) ?? unwrap(decodeBallot(encoded))
+            assert.deepEqual([ballotId(read), ballotJson(read)], [expected, ballotJson(one)])
+          }
           const plan = ballotPlan(election)
           if (!isRecord(plan, encoded)) {
             others++

@@ -59,6 +59,16 @@ export function chainDecoders(): readonly Target[] {
       ({ transaction }) => ledger.encodeTransaction(transaction),
     ),
     ofBytes(
+      {
+        name: 'transaction whose ballot stays in its bytes',
+        covers: ['ledger/decoded.ts decodeSparing', 'ledger/decoded.ts decodeSparingWithId'],
+        samples: transactions,
+      },
+      (bytes) =>
+        ledger.decodeSparingWithId(bytes, (uuid) => ledger.beleniosElection(tallied.chain.state, uuid)),
+      ({ transaction }) => ledger.encodeTransaction(transaction),
+    ),
+    ofBytes(
       { name: 'block', covers: 'ledger/block.ts decodeBlock', samples: blocks.map(({ bytes }) => bytes) },
       ledger.decodeBlock,
       ledger.encodeBlock,

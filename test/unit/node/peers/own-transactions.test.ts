@@ -59,7 +59,7 @@ function offer({ waiting, add }: Outlet, count: number, size = 100): void {
 }
 
 const namesOf = (sent: Outlet['sent']): readonly number[] =>
-  sent.flat().map(({ bytes }) => new DataView(bytes.buffer).getUint32(0))
+  sent.flat().map(({ bytes }) => new DataView(bytes.buffer, bytes.byteOffset).getUint32(0))
 
 describe("a node's own transactions on their way out", () => {
   it('travel together, without delay after a silence', async () => {

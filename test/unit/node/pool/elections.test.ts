@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { identified } from '../../../../ledger/index.ts'
-import { type Fill, PoolElections } from '../../../../node/pool/elections.ts'
+import { PoolElections } from '../../../../node/pool/elections.ts'
 import type { PoolEntry } from '../../../../node/pool/entry.ts'
 import { aDraft, keyOf, signed } from '../../../support/ledger-builders.ts'
 
@@ -16,8 +16,7 @@ function anEntry(uuid: string, number: number): PoolEntry {
 
 describe('the elections in a pool', () => {
   const { uuid } = aDraft()
-  const empty: Fill = { length: 0, limit: 90 }
-  const nearlyFull: Fill = { length: 80, limit: 90 }
+  const [empty, nearlyFull] = [90, 10]
 
   it('T10 may have eight times what is left: of transactions, of bytes, and of what is being verified', () => {
     const elections = new PoolElections()
@@ -26,15 +25,14 @@ describe('the elections in a pool', () => {
       elections.count(entry, 1)
       elections.countArriving(entry, 1)
     }
-    const bytes = 80 * anEntry(uuid, 0).bytes.length
-    const room = (...fills: readonly [Fill, Fill, Fill]): readonly boolean[] =>
-      [uuid, 'another one'].map((election) => elections.hasRoom(election, 1, fills))
-    const free: Fill = { length: 0, limit: bytes }
+    const free = 80 * anEntry(uuid, 0).bytes.length
+    const room = (count: number, bytes: number, arriving: number): readonly boolean[] =>
+      [uuid, 'another one'].map((election) => elections.hasRoom(election, 1, { count, bytes, arriving }))
     assert.deepEqual(room(empty, free, empty), [true, true])
     assert.deepEqual(room(nearlyFull, free, empty), [false, true])
-    assert.deepEqual(room(empty, { length: bytes, limit: bytes + 8 }, empty), [false, true])
+    assert.deepEqual(room(empty, 8, empty), [false, true])
     assert.deepEqual(room(empty, free, nearlyFull), [false, true])
-    assert.deepEqual(room({ length: 90, limit: 90 }, free, empty), [false, false], 'full is full')
+    assert.deepEqual(room(0, free, empty), [false, false], 'full is full')
   })
 
   it('have no place any more when nothing of theirs is left', () => {
@@ -47,6 +45,6 @@ describe('the elections in a pool', () => {
     elections.count(entry, -1)
     elections.served([uuid])
     assert.deepEqual([...elections.inTurn()], [])
-    assert.ok(elections.hasRoom(uuid, 1, [nearlyFull, nearlyFull, nearlyFull]))
+    assert.ok(elections.hasRoom(uuid, 1, { count: nearlyFull, bytes: nearlyFull, arriving: nearlyFull }))
   })
 })

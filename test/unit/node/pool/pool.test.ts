@@ -43,6 +43,19 @@ describe('the pool', () => {
     assert.ok(on.chain.isVerified(id), 'no execution verifies it again')
   })
 
+  it('T10 keeps no large message in memory for a small ballot in it', async () => {
+    const on = await aNodeChain()
+    const { uuid } = await openElectionOn(on, 2)
+    const { bytes, id } = ballotOn(on, uuid, 0)
+    const message = new Uint8Array(100 * bytes.length)
+    message.set(bytes, 7)
+    assert.equal((await on.pool.add(message.subarray(7, 7 + bytes.length), 'a', false)).code, 'accepted')
+    message.fill(0)
+    const kept = on.pool.get(id)!
+    assert.equal(kept.bytes.buffer.byteLength, bytes.length)
+    assert.deepEqual([kept.bytes, encodeTransaction(kept.transaction)], [bytes, bytes])
+  })
+
   it('drops what became final, and knows a ballot on the board', async () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 2)

@@ -1,0 +1,134 @@
+/**
+ * A ballot of a known election that stays in its compact form. A node holds thousands of ballots until they are final. Decoded, each would be some thirty
+ * objects, and collecting and finding those costs more than verifying the ballot.
+ *
+ * Most properties are getters of the class, so a copy by `...` lacks them. Only a node's own paths use such ballots.
+ */
+import { concatAll, equalBytes, fromUtf8, unwrap } from '../base/index.ts'
+import { arithmetic, type BatchProof, COORDINATES_BYTES, ORDER, POINT_BYTES } from '../crypto/index.ts'
+import { type AnyElection, isHomomorphic } from './any/types.ts'
+import { CREDENTIAL_AT, decodeBallot, uuidBytesOf } from './ballot-ssz.ts'
+import { type BallotPlan, ballotPlan, isRecord } from './batch-plan.ts'
+import type { Ballot, Election } from './types.ts'
+
+/** A scalar whose highest byte is below that of the order is reduced. Fewer than one in 2^120 reduced scalars have a higher one. */
+const ORDER_TOP = Number(ORDER >> 248n)
+const TOP_AT = 31
+
+export class EncodedBallot implements Ballot {
+  readonly #election: Election
+  readonly #bytes: Uint8Array
+  readonly #at: number
+  #id: Uint8Array | undefined
+  #decoded: Ballot | undefined
+  #roll: object | undefined
+  #place: number | undefined
+
+  private constructor(election: Election, bytes: Uint8Array, at: number) {
+    this.#election = election
+    this.#bytes = bytes
+    this.#at = at
+  }
+
+  /**
+   * The ballot whose compact form begins at `at` and ends with the bytes, which must not change afterwards. Undefined unless it certainly has the form of
+   * its election's ballots; `decodeAnyBallot` then decides. Never throws.
+   */
+  static read(
+    bytes: Uint8Array,
+    at: number,
+    electionBy: (uuid: string) => AnyElection | undefined,
+  ): EncodedBallot | undefined {
+    const encoded = bytes.subarray(at)
+    const uuid = uuidIn(encoded)
+    const election = uuid === undefined ? undefined : electionBy(uuid)
+    if (election === undefined || !isHomomorphic(election)) return undefined
+    const plan = ballotPlan(election)
+    return isRecord(plan, encoded) && areClearlyReduced(plan, encoded)
+      ? new EncodedBallot(election, bytes, at)
+      : undefined
+  }
+
+  get uuid(): string {
+    return this.#election.uuid
+  }
+
+  get electionHash(): Uint8Array {
+    return this.#election.hash
+  }
+
+  get credential(): Uint8Array {
+    const from = this.#at + CREDENTIAL_AT
+    return this.#bytes.slice(from, from + POINT_BYTES)
+  }
+
+  get answers(): Ballot['answers'] {
+    return this.#whole().answers
+  }
+
+  get signature(): Ballot['signature'] {
+    return this.#whole().signature
+  }
+
+  /** The hash of the ballot's JSON, which is written directly from the bytes. */
+  id(): Uint8Array {
+    this.#id ??= arithmetic().hashText(ballotPlan(this.#election), this.#bytes.subarray(this.#at))
+    return this.#id
+  }
+
+  /** Alpha and beta of all choices, one after the other. */
+  choicePoints(): Uint8Array {
+    const { choices } = ballotPlan(this.#election)
+    const points = new Uint8Array(choices.length * 2 * POINT_BYTES)
+    for (const [i, { at }] of choices.entries()) {
+      const from = this.#at + at
+      points.set(this.#bytes.subarray(from, from + 2 * POINT_BYTES), i * 2 * POINT_BYTES)
+    }
+    return points
+  }
+
+  /** The parts of an accelerator for {@link choicePoints}, unchecked; undefined if it has the wrong length. */
+  choiceEighths(accelerator: Uint8Array): Uint8Array | undefined {
+    const { choices, points } = ballotPlan(this.#election)
+    if (accelerator.length !== points * COORDINATES_BYTES) return undefined
+    const [first, last] = [choices[0]!.place, choices.at(-1)!.place]
+    const range = (from: number, to: number): Uint8Array =>
+      accelerator.subarray(from * COORDINATES_BYTES, (to + 2) * COORDINATES_BYTES)
+    const areNeighbours = last - first === 2 * (choices.length - 1)
+    return areNeighbours ? range(first, last) : concatAll(choices.map(({ place }) => range(place, place)))
+  }
+
+  /** Returns what `find` returns for this roll and the credential. Remembers it, because a search in a long roll waits for the memory. */
+  placeOn<R extends object>(
+    roll: R,
+    find: (roll: R, credential: Uint8Array) => number | undefined,
+  ): number | undefined {
+    if (this.#roll !== roll) {
+      this.#place = find(roll, this.credential)
+      this.#roll = roll
+    }
+    return this.#place
+  }
+
+  #whole(): Ballot {
+    this.#decoded ??= unwrap(decodeBallot(this.#bytes.subarray(this.#at)))
+    return this.#decoded
+  }
+}
+
+/** The uuid that was read last. Most ballots are for the same election as the one before, and comparing bytes is faster than decoding them. */
+let last: { readonly bytes: Uint8Array; readonly uuid: string | undefined } | undefined
+
+function uuidIn(encoded: Uint8Array): string | undefined {
+  const bytes = uuidBytesOf(encoded)
+  if (bytes === undefined) return undefined
+  if (last === undefined || !equalBytes(last.bytes, bytes))
+    last = { bytes: new Uint8Array(bytes), uuid: fromUtf8(bytes) }
+  return last.uuid
+}
+
+function areClearlyReduced({ signature, equations }: BallotPlan, encoded: Uint8Array): boolean {
+  const isLow = ({ challenge, response }: BatchProof): boolean =>
+    encoded[challenge + TOP_AT]! < ORDER_TOP && encoded[response + TOP_AT]! < ORDER_TOP
+  return isLow(signature) && equations.every(isLow)
+}

@@ -5,10 +5,14 @@
  * The benchmark needs the official tool: run `scripts/install-belenios-tool`, or set BELENIOS_TOOL to its path.
  */
 import { spawnSync } from 'node:child_process'
+import { writeFile } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
-import { beleniosTool, inToolDirectory } from '../test/support/belenios-tool.ts'
+import { join } from 'node:path'
+import { writeHints } from '../office/audit/hints.ts'
+import { beleniosTool } from '../test/support/belenios-tool.ts'
 import { aQuestion } from '../test/support/election/builders.ts'
 import { aWholeElection } from '../test/support/election/whole-election.ts'
+import { inTemporaryDirectory } from '../test/support/temporary-directory.ts'
 import { PSEPHOS } from './daemons.ts'
 import { median, type Options, progress, type Report } from './report.ts'
 
@@ -16,7 +20,7 @@ const SIX = [aQuestion({ answers: ['a', 'b', 'c', 'd', 'e', 'f'], min: 1, max: 1
 const ROUNDS = 5
 const ONE_CORE = spawnSync('taskset', ['-c', '0', 'true']).status === 0 ? ['taskset', '-c', '0'] : []
 
-/** Prints `audit.belenios`, `audit.one-core` and `audit.all-cores`. */
+/** Prints `audit.belenios`, `audit.one-core` and `audit.all-cores`, and the last two again with hints. */
 export async function run(report: Report, { ballots }: Options): Promise<void> {
   progress(`making ${ballots} ballots`)
   const { archive, election } = aWholeElection({
@@ -24,24 +28,35 @@ export async function run(report: Report, { ballots }: Options): Promise<void> {
     questions: SIX,
     weights: Array.from({ length: ballots }, () => 1n),
   })
-  inToolDirectory((directory) => {
-    const file = directory.write(`${election.uuid}.bel`, archive)
-    const audit = (threads: number): readonly string[] => {
-      return [...PSEPHOS, 'audit', file, '--threads', String(threads), '--json']
-    }
+  await inTemporaryDirectory(async (directory) => {
+    const file = join(directory, `${election.uuid}.bel`)
+    await writeFile(file, archive)
+    const hints = await writeHints(file, { progress, signal: () => new AbortController().signal })
     const cores = availableParallelism()
-    const official = [beleniosTool ?? 'belenios-tool', 'election', 'verify']
-    const commands = [[...ONE_CORE, ...official], [...ONE_CORE, ...audit(1)], audit(cores)]
+    const audit = (threads: number, ...more: readonly string[]): readonly string[] => {
+      const pinned = threads === 1 ? ONE_CORE : []
+      return [...pinned, ...PSEPHOS, 'audit', file, '--threads', String(threads), '--json', ...more]
+    }
+    const audits = Object.entries({
+      'one-core': audit(1),
+      'all-cores': audit(cores),
+      'one-core.hints': audit(1, '--hints', hints!),
+      'all-cores.hints': audit(cores, '--hints', hints!),
+    })
+    const official = [...ONE_CORE, beleniosTool ?? 'belenios-tool', 'election', 'verify']
+    const commands = [official, ...audits.map(([, command]) => command)]
     const seconds: number[][] = commands.map(() => [])
     for (let round = 0; round < ROUNDS; round++)
-      for (const [i, command] of commands.entries()) seconds[i]!.push(timed(command, directory.path))
-    const [tool, one, all] = seconds.map((some) => ballots / median(some)) as [number, number, number]
+      for (const [i, command] of commands.entries()) seconds[i]!.push(timed(command, directory))
+    const [tool = 0, ...rates] = seconds.map((some) => ballots / median(some))
     const size = `${ballots} ballots of 6 ciphertexts, ${(archive.length / 1e6).toFixed(1)} MB; median of ${ROUNDS}`
     const against = ['belenios-tool election verify', tool] as const
     report('audit.belenios', tool, 'ballots/s', { note: size })
-    const pinned = ONE_CORE.length > 0 ? 'pinned to one core' : '1 thread'
-    report('audit.one-core', one, 'ballots/s', { against, note: pinned })
-    report('audit.all-cores', all, 'ballots/s', { against, note: `${cores} threads` })
+    const one = ONE_CORE.length > 0 ? 'pinned to one core' : '1 thread'
+    for (const [i, [how]] of audits.entries()) {
+      const note = how.startsWith('one') ? one : `${cores} threads`
+      report(`audit.${how}`, rates[i]!, 'ballots/s', { against, note })
+    }
   })
 }
 

@@ -17,15 +17,18 @@ const KEPT_MS: number = 20 * 86_400_000
 const BALLOTS_AT_ONCE = 4096
 
 /** What `about.json` says. It is written last, so a network without it is incomplete. */
-type About = Pick<MadeNetwork, 'nodes' | 'head' | 'code'> & { readonly madeAt: number }
+type About = Pick<MadeNetwork, 'nodes' | 'head' | 'code'> & {
+  readonly ballots: number
+  readonly madeAt: number
+}
 
-/** Runs `use` with a network of four validators and this many ballots that are not cast yet. */
+/** Runs `use` with a network of four validators and at least this many ballots that are not cast yet. */
 export async function withKeptNetwork<T>(
   ballots: number,
   use: (network: MadeNetwork) => Promise<T>,
 ): Promise<T> {
-  const kept = join(homedir(), '.cache', 'psephos-bench', `network-${ballots}`)
-  const { nodes, head, code } = (await loadAbout(kept)) ?? (await make(kept, ballots))
+  const kept = join(homedir(), '.cache', 'psephos-bench', 'network')
+  const { nodes, head, code } = (await loadAbout(kept, ballots)) ?? (await make(kept, ballots))
   const {
     uuid,
     electionHash,
@@ -41,10 +44,12 @@ export async function withKeptNetwork<T>(
   })
 }
 
-async function loadAbout(kept: string): Promise<About | undefined> {
+async function loadAbout(kept: string, ballots: number): Promise<About | undefined> {
   const text = await readFile(join(kept, 'about.json'), 'utf8').catch(() => undefined)
   const about = text === undefined ? undefined : (JSON.parse(text) as About)
-  return about !== undefined && Date.now() - about.madeAt < KEPT_MS ? about : undefined
+  return about !== undefined && about.ballots >= ballots && Date.now() - about.madeAt < KEPT_MS
+    ? about
+    : undefined
 }
 
 async function make(kept: string, count: number): Promise<About> {
@@ -59,7 +64,7 @@ async function make(kept: string, count: number): Promise<About> {
     const purpose = { networkId: trust.networkId, uuid, electionHash }
     await writeFile(join(kept, 'ballots'), encodeBallotFile(purpose, count, batches))
     const named = nodes.map(({ name, home, address }) => ({ name, home, address }))
-    const about: About = { nodes: named, head, code, madeAt: Date.now() }
+    const about: About = { nodes: named, head, code, ballots: count, madeAt: Date.now() }
     await writeFile(join(kept, 'about.json'), JSON.stringify(about))
     return about
   })

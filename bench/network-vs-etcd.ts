@@ -24,19 +24,14 @@ const WARM_UP_S = 25
 const WARM_UP_RATE: number = 2 / 3
 /** Seconds at the whole rate before the measurement, until blocks have their size. */
 const LEAD_S = 3
-/** The daemons get this many times as much as etcd has committed, if that is more than `--rate`, but at most `MOST_RATE` times `--rate`. */
-const ABOVE_ETCD = 1.02
-const MOST_RATE = 1.15
 const READY_TRIES = 60
 
 /** Prints `network-vs-etcd.*`. */
-export async function run(report: Report, { rate: least, seconds }: Options): Promise<void> {
-  const most = Math.ceil(MOST_RATE * least)
-  const warming = { rate: Math.ceil(WARM_UP_RATE * least), seconds: WARM_UP_S, warmUp: 0 }
+export async function run(report: Report, { rate, seconds }: Options): Promise<void> {
+  const warming = { rate: Math.ceil(WARM_UP_RATE * rate), seconds: WARM_UP_S, warmUp: 0 }
   const first = ballotsNeeded(warming)
-  await withKeptNetwork(first + ballotsNeeded({ rate: most, seconds, warmUp: LEAD_S }), async (network) => {
+  await withKeptNetwork(first + ballotsNeeded({ rate, seconds, warmUp: LEAD_S }), async (network) => {
     const writes = await withEtcd(writesPerSecond)
-    const rate = Math.min(most, Math.max(least, Math.ceil(ABOVE_ETCD * writes)))
     await withDaemons(network, async (daemons) => {
       progress(
         `${warming.rate} ballots a second for ${WARM_UP_S} s, then ${rate} for ${LEAD_S} + ${seconds} s`,

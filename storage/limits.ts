@@ -6,6 +6,9 @@ export const MAX_KEY_BYTES = 512
 /** Largest value. It is above the largest block and the largest record in the ledger's state, and memory has room for several of them. */
 export const MAX_VALUE_BYTES: number = 64 * 1024 * 1024
 
+/** Larger blocks are not deflated. They come with large ballots, which gain little, or with more than a thousand ballots a second, when time is scarcer than space. */
+export const MAX_DEFLATED_BYTES: number = 384 * 1024
+
 /** Attempts to copy the database. One takes some milliseconds, and under full load LevelDB reorganises its files several times a second. */
 export const MAX_COPY_TRIES = 100
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { deflateRawSync } from 'node:zlib'
+import { MAX_DEFLATED_BYTES } from '../../../storage/limits.ts'
 import { pack, unpack } from '../../../storage/packing.ts'
 
 describe('a packed value', () => {
@@ -12,6 +13,11 @@ describe('a packed value', () => {
   it('is smaller where something repeats, and one byte larger where nothing does', () => {
     assert.ok(pack(repeated(noise(50), 100)).length < 200)
     assert.equal(pack(noise(1000)).length, 1001)
+  })
+
+  it('is not deflated above the limit', () => {
+    assert.ok(pack(new Uint8Array(MAX_DEFLATED_BYTES)).length < MAX_DEFLATED_BYTES / 10)
+    assert.equal(pack(new Uint8Array(MAX_DEFLATED_BYTES + 1)).length, MAX_DEFLATED_BYTES + 2)
   })
 
   it('is undefined where it is none: empty, of another kind, torn', () => {

@@ -117,7 +117,12 @@ export const MAX_SUBMITTED_JOBS = 512
 /** Threads that verify ballots. No validator's machine has more cores to spare. */
 export const MAX_VERIFIER_THREADS = 64
 /** Work that a thread gets at once, in milliseconds. Short, so that an urgent ballot does not wait long behind others. */
-export const VERIFIER_BATCH_MS = 40
+export const VERIFIER_BATCH_MS = 20
+/**
+ * Bytes of ballots and accelerators that a thread always gets at once if they wait: some 10 ms of a core. On a busy machine, batches take longer by the clock.
+ * Smaller ones would cost more for each ballot, and so make the machine busier.
+ */
+export const ACCELERATED_BATCH_BYTES: number = 320 * KIB
 /** Ballots in one batch of a thread. Larger batches are not faster for each ballot. */
 export const MAX_VERIFIER_BATCH = 256
 /** Batches of a thread: the current and the next one, so that it never waits for the event loop. */

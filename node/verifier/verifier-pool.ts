@@ -1,7 +1,7 @@
 /**
  * Verifies ballots on worker threads. Ballots wait in queues by urgency and go to the threads in batches of bytes, also if they are for different elections.
- * The event loop only passes on batches and results. The size of a batch follows from the time that the last ones took, so that a thread is busy for only a moment. So urgent ballots never wait long,
- * and fast threads get large batches.
+ * The event loop only passes on batches and results. The size of a batch follows from the time that the last ones took, so that a thread is busy for only a
+ * moment and urgent ballots never wait long. Ballots with accelerators are cheap only in large batches, so these have a least size.
  *
  * If a waiting ballot is requested again, it is verified once, with the highest urgency requested. A thread that dies is replaced, and its ballots are
  * verified again, each alone at first, because one of them may be the cause. A ballot whose threads die repeatedly gets the answer `busy`. If threads die one
@@ -12,6 +12,7 @@ import { assert, concatAll, ok, toHex } from '../../base/index.ts'
 import type { AnyElection, BallotOutcome, BallotRefusal } from '../../election/index.ts'
 import { NodeError } from '../error.ts'
 import {
+  ACCELERATED_BATCH_BYTES,
   MAX_BALLOT_TRIES,
   MAX_LIFELESS_THREADS,
   MAX_VERIFIER_BATCH,
@@ -168,19 +169,20 @@ class VerifierPool implements BallotVerifier {
     for (;;) {
       const [thread] = [...this.#threads].sort((a, b) => a.batches.size - b.batches.size)
       if (thread === undefined || thread.batches.size >= WORKER_BATCHES) return
-      const items = this.#nextItems()
+      const items = this.#nextItems(thread.batches.size > 0)
       if (items.length === 0) return
       this.#hand(thread, byElection(items))
     }
   }
 
-  /** The next batch: the most urgent ballots, as many as a thread verifies in VERIFIER_BATCH_MS. A ballot whose thread died goes alone. */
-  #nextItems(): readonly Item[] {
-    const queue = URGENCIES.map((urgency) => this.#queues[urgency]).find(({ length }) => length > 0)
-    if (queue === undefined) return []
-    const most = Math.max(1, Math.min(MAX_VERIFIER_BATCH, Math.floor(VERIFIER_BATCH_MS / this.#ballotMs)))
-    const tried = queue.findIndex(({ tries }) => tries > 0)
-    const items = queue.splice(0, tried === -1 ? most : Math.min(most, Math.max(1, tried)))
+  /** The next batch of the most urgent ballots. A thread that is busy gets only a full or urgent one, because more ballots may come until it is free. */
+  #nextItems(isBusy: boolean): readonly Item[] {
+    const urgency = URGENCIES.find((one) => this.#queues[one].length > 0)
+    if (urgency === undefined) return []
+    const queue = this.#queues[urgency]
+    const { count, isFull } = batchOf(queue, Math.floor(VERIFIER_BATCH_MS / this.#ballotMs))
+    if (isBusy && !isFull && urgency !== 'urgent') return []
+    const items = queue.splice(0, count)
     for (const item of items) item.isUnderWay = true
     return items
   }
@@ -271,6 +273,21 @@ class VerifierPool implements BallotVerifier {
     }
     this.#queues[urgency].unshift(...again)
   }
+}
+
+/** How many ballots of a queue go together: those that a thread verifies `inTime`, or more with accelerators. A ballot whose thread died goes alone. */
+function batchOf(
+  queue: readonly Item[],
+  inTime: number,
+): { readonly count: number; readonly isFull: boolean } {
+  let bytes = 0
+  for (const [count, { job, tries }] of queue.entries()) {
+    if (tries > 0) return { count: Math.max(1, count), isFull: true }
+    bytes += job.encoded.length + (job.accelerator?.length ?? Number.POSITIVE_INFINITY)
+    const fits = count < Math.max(1, inTime) || bytes <= ACCELERATED_BATCH_BYTES
+    if (!fits || count === MAX_VERIFIER_BATCH) return { count, isFull: true }
+  }
+  return { count: queue.length, isFull: queue.length === MAX_VERIFIER_BATCH }
 }
 
 function outcomeOf(

@@ -5,6 +5,7 @@ import { AssertionFailure } from '../../base/index.ts'
 import type { Election } from '../../election/index.ts'
 import { SILENT } from '../../node/index.ts'
 import { MAX_LIFELESS_THREADS } from '../../node/limits.ts'
+import { type Meter, NO_METER } from '../../node/meter.ts'
 import { createVerifierPool } from '../../node/verifier/verifier-pool.ts'
 import { accelerated, anElectionNamed, ballotsOf, jobsOf, spoiled } from '../support/ballot-jobs.ts'
 import { createInlineVerifier } from '../support/inline-verifier.ts'
@@ -39,6 +40,18 @@ describe('threads that verify ballots', () => {
     assert.equal(pool.pending(), 6)
     await Promise.all([...normal, urgent])
     assert.ok(order.indexOf('urgent') < order.length - 2, 'the ones before it were overtaken')
+    await pool.stop()
+  })
+
+  it('get ballots with accelerators in large batches however slow they seem, and those that come singly together', async () => {
+    const sizes: number[] = []
+    const meter: Meter = { ...NO_METER, verified: ({ ballots }) => void sizes.push(ballots) }
+    const pool = createVerifierPool({ threads: 1, logger, onFailure, program, meter })
+    const election = anElectionNamed('together')
+    const jobs = accelerated(jobsOf(election, ballotsOf(election, 41)))
+    // The first batch waits for the thread to start, so its ballot seems to take very long.
+    await Promise.all(jobs.map((job) => pool.verify([job], 'normal')))
+    assert.deepEqual(sizes, [1, 40])
     await pool.stop()
   })
 

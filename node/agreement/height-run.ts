@@ -245,7 +245,9 @@ export class HeightRun {
     switch (request.type) {
       case 'sign': {
         assert(this.#signer !== undefined, 'only a validator is asked to sign')
-        const message = await this.#signer.sign(request.draft)
+        // The block may have come from a peer meanwhile. This run ends only when the current input is done.
+        const isFinal = this.#dependencies.chain.height() >= this.height
+        const message = isFinal ? undefined : await this.#signer.sign(request.draft)
         if (message === undefined) this.#requests.drop(request)
         return message
       }

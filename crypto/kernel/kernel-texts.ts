@@ -52,11 +52,8 @@ export function proveTexts(
     const areGood = commitSignatures(memory, table, exact.signature, two.map(recordAt), two.map(pairsOf))
     for (const [lane, index] of two.entries()) areInside[index] &&= areGood[lane]!
   }
-  // Invalid pairs would spoil the inversion that all pairs share, so make them neutral. The first pair is unused here; in a batch it holds g and the key.
+  // The first pair is unused here, but shares the inversion. In a batch it holds g and the key.
   functions.setNeutral(places.pairs)
-  for (const [index, isInside] of areInside.entries())
-    for (let pair = 0; !isInside && pair < program.pairs; pair++)
-      functions.setNeutral(pairsOf(index) + pair * sizes.point)
   functions.normalise(places.pairs, pairCount, memory.reserve(pairCount * sizes.field))
   functions.encode(places.encodings, places.pairs, 2 * pairCount)
   const written = memory.reserve(program.messageBytes)

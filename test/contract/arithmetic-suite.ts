@@ -20,6 +20,7 @@ import {
   type PointVerdict,
 } from '../../crypto/index.ts'
 import { TORSION_POINTS } from '../support/election/builders.ts'
+import { aSpoiler } from '../support/election/spoiler.ts'
 
 const P = 2n ** 255n - 19n
 
@@ -386,6 +387,35 @@ export function arithmeticSuite(name: string, create: () => Arithmetic, share = 
           }
         }),
         runs(15),
+      )
+    })
+
+    it('T43 computes the same commitments beside bytes that would spoil a shared inversion', () => {
+      const spoiler = aSpoiler()
+      const { point: bad, challenge, response } = spoiler
+      const point = encodePoint(times(GENERATOR, 5n))
+      const signed = { point, challenge, response }
+      assert.deepEqual(
+        arithmetic.schnorrCommitments([spoiler, spoiler, signed, signed]).slice(2),
+        arithmetic.schnorrCommitments([signed, signed]),
+      )
+      const equations = [{ of: 0, value: 0, challenge, response }]
+      const groups = [bad, point].map((half) => {
+        return { ciphertexts: [{ alpha: half, beta: half }], sums: [], equations }
+      })
+      assert.deepEqual(
+        arithmetic.ciphertextCommitments(GENERATOR, groups).slice(1),
+        arithmetic.ciphertextCommitments(GENERATOR, groups.slice(1)),
+      )
+      const powers = [bad, point].map((power) => ({
+        base: encodePoint(GENERATOR),
+        power,
+        challenge,
+        response,
+      }))
+      assert.deepEqual(
+        arithmetic.powerCommitments(GENERATOR, powers).slice(1),
+        arithmetic.powerCommitments(GENERATOR, powers.slice(1)),
       )
     })
 

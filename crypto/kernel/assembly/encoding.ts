@@ -38,7 +38,10 @@ function readY(lane: usize, source: usize): i32 {
   return isCanonical(w0, w1, w2, w3) ? ((top >> 63) as i32) : -1
 }
 
-/** Decodes `count` points to pairs with Z = 1. A flag is 0 if a point is canonical and on the curve; otherwise its lane is meaningless. */
+/**
+ * Decodes `count` points to pairs with Z = 1. A flag is 0 if a point is canonical and on the curve. Otherwise its lane gets the neutral element, because
+ * callers compute with all lanes, and only sums of points on the curve are sure to have a Z that `normalise` can invert (T43).
+ */
 export function decode(pairs: usize, flags: usize, source: usize, count: i32): void {
   for (let i = 0; i < count; i += 2) {
     const hasSecond = i + 1 < count
@@ -50,6 +53,8 @@ export function decode(pairs: usize, flags: usize, source: usize, count: i32): v
     const good = rootOfY(p)
     store<u8>(flags + i, signA >= 0 && (good & 1) && setSign(p, 0, signA) ? 0 : 1)
     if (hasSecond) store<u8>(flags + i + 1, signB >= 0 && (good & 2) && setSign(p, LANE, signB) ? 0 : 1)
+    if (load<u8>(flags + i)) setNeutralLane(p)
+    if (hasSecond && load<u8>(flags + i + 1)) setNeutralLane(p + LANE)
     copy(p + 2 * FIELD, ONE)
     multiply(p + 3 * FIELD, p, p + FIELD)
   }
@@ -143,12 +148,12 @@ export function readExtended(pairs: usize, source: usize, count: i32): void {
     }
   }
   const pairCount = (count + 1) >> 1
-  if (count & 1) setNeutralSecond(pairs + (pairCount - 1) * POINT)
+  if (count & 1) setNeutralLane(pairs + (pairCount - 1) * POINT + LANE)
   for (let i: usize = 0; i < <usize>(4 * pairCount); i++) multiply(pairs + i * FIELD, pairs + i * FIELD, ONE)
 }
 
-function setNeutralSecond(p: usize): void {
-  for (let k = 0; k < 4; k++) laneFromWords(p + k * FIELD + LANE, k == 1 || k == 2 ? 1 : 0, 0, 0, 0)
+function setNeutralLane(lane: usize): void {
+  for (let k = 0; k < 4; k++) laneFromWords(lane + k * FIELD, k == 1 || k == 2 ? 1 : 0, 0, 0, 0)
 }
 
 function readCoordinate(lane: usize, source: usize): bool {
@@ -178,6 +183,12 @@ export function normalise(pairs: usize, count: i32, scratch: usize): void {
     copy(p + 2 * FIELD, ONE)
     multiply(p + 3 * FIELD, p, p + FIELD)
   }
+}
+
+/** The same, but traps if a Z is 0, because all points in its lane would then become (0, 0). No sum of points on the curve has such a Z. */
+export function normaliseChecked(pairs: usize, count: i32, scratch: usize): void {
+  normalise(pairs, count, scratch)
+  if (count > 0 && (isZeroLane(X) || isZeroLane(X + LANE))) unreachable()
 }
 
 export function encode(target: usize, pairs: usize, count: i32): void {

@@ -15,7 +15,7 @@ import * as points from './point'
 import * as subgroup from './subgroup'
 import * as text from './text'
 
-export { decode, encode, normalise, readExtended, writeAffine } from './encoding'
+export { decode, encode, normaliseChecked as normalise, readExtended, writeAffine } from './encoding'
 export { addGivenApart, inSubgroup, multiplyFirstApart, multiplyFixedApart, prepareFixed } from './combination'
 export { commitGroup } from './group'
 export { arrangePoints, isNeutral, sumOfMultiples } from './batch'

@@ -27,7 +27,7 @@ const RUNS = 7
 export async function run(report: Report): Promise<void> {
   const by = arithmetic()
   if (by.kind === 'plain') throw new Error('this engine runs no build of the kernel')
-  const countedBy = await createCountingKernel(by.kind)
+  const countedBy = await createCountingKernel(by.kind === 'wide' ? 'fused' : by.kind)
   for (const { name, election, answers } of [yesOrNo(), oneOf(6)]) {
     const all = Array.from({ length: BALLOTS }, () => {
       const secret = credentialSecret(election.uuid, createCredential(random))

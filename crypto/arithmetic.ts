@@ -80,7 +80,7 @@ export interface Logarithms {
 }
 
 export interface Arithmetic {
-  readonly kind: KernelKind | 'plain'
+  readonly kind: KernelKind | 'wide' | 'plain'
   check(encoded: Uint8Array): readonly PointVerdict[]
   decode(encoded: Uint8Array): Point | 'malformed' | 'outside'
   /** The affine coordinates of n encoded points in the form of `encodeCoordinates`; undefined if one of them is not on the curve. */

@@ -2,8 +2,8 @@
  * OpenSSL's Ed25519, if it is available. `process.getBuiltinModule` finds Node.js' built-in modules without an import, which would fail in a
  * browser. There, noble signs, and `signatures.ts` verifies.
  *
- * In the pure folders, only this file, `base/sha256.ts` and `crypto/kernel/relaxed-vectors.ts` use modules of Node.js, and this changes the speed
- * only. Signing by RFC 8032 is deterministic. Signatures are verified after `isStrictSignature`, and then OpenSSL and `verifyEquation` in
+ * In the pure folders, only this file, `base/sha256.ts`, and `relaxed-vectors.ts` and `wide-kernel.ts` in `crypto/kernel` use modules of Node.js, and
+ * this changes the speed only. Signing by RFC 8032 is deterministic. Signatures are verified after `isStrictSignature`, and then OpenSSL and `verifyEquation` in
  * `signatures.ts` give the same answer for every input.
  */
 import { concat, fromHex, toHex } from '../base/index.ts'

@@ -248,7 +248,7 @@ export function createKernelArithmetic(memory: KernelMemory): Arithmetic {
     withBatch: (groups, random, work) => memory.lend(() => work(createKernelBatch(memory, groups, random))),
     proveTexts: (plan, key, records) => {
       memory.release()
-      return proveTexts(memory, tables.key(key), plan, records)
+      return proveTexts(memory, tables.key, plan, key, records)
     },
     readTexts: (plan, texts) => {
       memory.release()

@@ -100,7 +100,8 @@ function openRecords(
     memory.write(sent + index * points * COORDINATES_BYTES, eighths)
   }
   functions.readExtended(places.pairs, memory.put(writeCoordinates([GENERATOR, key])), 2)
-  functions.openRecords(places.program, places.pairs + sizes.point, flags, sent, count)
+  functions.readEighths(places.pairs + sizes.point, flags, sent, count, program.sentPairs, program.pairs)
+  functions.addSums(places.program, places.pairs + sizes.point, count)
   functions.normalise(places.pairs, pairCount, memory.reserve(pairCount * sizes.field))
   functions.encode(places.encodings, places.pairs, 2 * pairCount)
   const isOnCurve = Array.from({ length: count }, (_, index) => memory.byte(flags + index) !== 0)

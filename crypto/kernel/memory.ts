@@ -7,6 +7,7 @@ import BINARIES from './binaries.json' with { type: 'json' }
 import type { KernelKind } from './kinds.ts'
 import { MAX_KERNEL_BYTES, MAX_KEY_TABLES } from './limits.ts'
 import { allowRelaxedVectors } from './relaxed-vectors.ts'
+import type { WideKernel } from './wide-kernel.ts'
 
 const SIZES = [
   'point',
@@ -52,7 +53,8 @@ export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAsse
   isNeutral(point: number): number
   arrangePairs(program: number, addends: number, pairs: number, count: number): void
   pairsApart(count: number): number
-  openRecords(program: number, pairs: number, flags: number, sent: number, count: number): void
+  readEighths(...operands: Numbers<6>): void
+  addSums(program: number, pairs: number, count: number): void
   isWritten(program: number, record: number, encodings: number): number
   writeMessage(...operands: Numbers<6>): number
   readMessage(program: number, message: number, record: number, text: number): void
@@ -71,15 +73,21 @@ export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAsse
   squarings(pair: number, count: number): void
   countedMultiplications(): number
   countedSquarings(): number
+  /** Only the wide kernel has this: a list of `Combination`s (`wide/wide.h`), and their number. */
+  combine?(list: number, count: number): void
 }
+
+/** A build in WebAssembly, or the wide kernel, which works in the memory of the fused build and replaces some of its functions. */
+export type KernelBuild = KernelKind | WideKernel
 
 const PAGE_BYTES = 65_536
 const ALIGNMENT = 16
 
 /** One instance with its memory. It serves one computation at a time, and each begins with `release`. */
 export class KernelMemory {
-  readonly kind: KernelKind
+  readonly kind: KernelKind | 'wide'
   readonly #module: WebAssembly.Module
+  readonly #build: KernelBuild
   readonly functions: KernelFunctions
   readonly sizes: KernelSizes
   readonly #tables: number
@@ -91,10 +99,12 @@ export class KernelMemory {
   #words: BigUint64Array
   #numbers: Uint32Array
 
-  constructor(module: WebAssembly.Module, kind: KernelKind, tables: number = MAX_KEY_TABLES + 1) {
-    this.kind = kind
+  constructor(module: WebAssembly.Module, build: KernelBuild, tables: number = MAX_KEY_TABLES + 1) {
+    this.kind = typeof build === 'string' ? build : 'wide'
     this.#module = module
-    this.functions = new WebAssembly.Instance(module, {}).exports as unknown as KernelFunctions
+    this.#build = build
+    const own = new WebAssembly.Instance(module, {}).exports as unknown as KernelFunctions
+    this.functions = typeof build === 'string' ? own : { ...own, ...this.#functionsOf(build) }
     const { functions } = this
     this.sizes = Object.fromEntries(
       SIZES.map((size) => [size, functions[`${size}Bytes`].value]),
@@ -110,7 +120,7 @@ export class KernelMemory {
 
   /** Another instance of the same code, without tables. For work that needs much memory, which is freed when the instance is garbage-collected. */
   sibling(): KernelMemory {
-    return new KernelMemory(this.#module, this.kind, 0)
+    return new KernelMemory(this.#module, this.#build, 0)
   }
 
   /** The address of the slot for a fixed pair's table. Slot 0 is for the generator, the others are for keys. */
@@ -196,6 +206,14 @@ export class KernelMemory {
     return this.#bytes[at]!
   }
 
+  #functionsOf(wide: WideKernel): Partial<KernelFunctions> {
+    const inMemory = Object.entries(wide).map(([name, run]) => [
+      name,
+      (...operands: number[]) => run(this.#bytes, ...operands),
+    ])
+    return Object.fromEntries(inMemory)
+  }
+
   #reach(end: number): void {
     assert(end <= MAX_KERNEL_BYTES, 'the kernel uses at most MAX_KERNEL_BYTES')
     const missing = end - this.#bytes.length
@@ -208,18 +226,22 @@ export class KernelMemory {
   }
 }
 
+function kindOf(build: KernelBuild): KernelKind {
+  return typeof build === 'string' ? build : 'fused'
+}
+
 /** Creates a new kernel; undefined if this build is unavailable. The process shares the one in `crypto/points.ts`. Tests pass other binaries. */
 export function createKernelMemory(
-  kind: KernelKind,
-  binary: Uint8Array | undefined = fromBase64(BINARIES[kind]),
+  build: KernelBuild,
+  binary: Uint8Array | undefined = fromBase64(BINARIES[kindOf(build)]),
 ): KernelMemory | undefined {
   if (typeof WebAssembly === 'undefined') return undefined
   assert(binary !== undefined, 'the kernel is base64')
   const bytes = binary as Uint8Array<ArrayBuffer>
-  if (kind === 'fused') allowRelaxedVectors()
+  if (kindOf(build) === 'fused') allowRelaxedVectors()
   if (!WebAssembly.validate(bytes)) return undefined
   try {
-    const memory = new KernelMemory(new WebAssembly.Module(bytes), kind)
+    const memory = new KernelMemory(new WebAssembly.Module(bytes), build)
     // A relaxed multiply-add may round twice, as it does on processors without a fused one. The `fused` build does not work there.
     return memory.functions.isFused() === 0 ? undefined : memory
   } catch {

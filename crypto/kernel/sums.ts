@@ -1,23 +1,12 @@
 /** Sums of weighted points on the kernel. It handles one row after the other, and two neighbouring points of a row at a time. */
 import { assert } from '../../base/index.ts'
 import type { WeightedPoints } from '../arithmetic.ts'
-import type { BatchPlan } from '../batch.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
 import { ORDER, POINT_BYTES, type Point, pointFromCoordinates, writeCoordinates } from '../group.ts'
-import { batchProgram } from './batch-program.ts'
 import { POINTS_AT_ONCE } from './limits.ts'
 import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
-/** A plan for which only the points beside a record are read. */
-const NO_PROOFS: Omit<BatchPlan, 'points'> = {
-  recordBytes: SCALAR_BYTES,
-  sums: [],
-  written: [],
-  messages: [],
-  signature: { challenge: 0, response: 0 },
-  equations: [],
-}
 
 export function addWeighted(
   memory: KernelMemory,
@@ -106,8 +95,7 @@ function fromEighths(
   const source = memory.reserve(2 * count * COORDINATES_BYTES)
   for (const [i, { eighths }] of rows.entries())
     memory.write(source + i * width * COORDINATES_BYTES, eighths!)
-  const program = memory.put(batchProgram({ ...NO_PROOFS, points: width }).bytes)
-  functions.openRecords(program, pairs, memory.reserve(rows.length), source, rows.length)
+  functions.readEighths(pairs, memory.reserve(rows.length), source, rows.length, width / 2, width / 2)
   functions.normalise(pairs, count, memory.reserve(count * sizes.field))
   functions.encode(encodings, pairs, 2 * count)
   return { pairs, encodings }

@@ -10,6 +10,7 @@ import { Script } from 'node:vm'
 import { build, transform } from 'esbuild'
 import { compiledHash } from '../../node/loader.ts'
 import { bundledIn, EXTERNAL, ROOT, NODE_TARGET as TARGET } from './settings.ts'
+import { buildWideKernel } from './wide-kernel.ts'
 
 /** The command, and the programs of its threads. */
 const PROGRAMS = [
@@ -30,6 +31,7 @@ export async function buildProgram(): Promise<readonly string[]> {
   const outdir = join(ROOT, 'dist/program')
   const modules = join(outdir, 'modules')
   await mkdir(outdir, { recursive: true })
+  const wideKernel = buildWideKernel(outdir)
   const { metafile } = await build({
     absWorkingDir: ROOT,
     entryPoints: PROGRAMS,
@@ -72,6 +74,7 @@ export async function buildProgram(): Promise<readonly string[]> {
     )
     await chmod(join(outdir, name), 0o755)
   }
+  await wideKernel
   return bundledIn(metafile)
 }
 

@@ -9,26 +9,19 @@ import {
   modOrder,
   ORDER,
 } from '../../crypto/index.ts'
-import { createKernelArithmetic } from '../../crypto/kernel/kernel-arithmetic.ts'
-import { KERNEL_KINDS, type KernelKind } from '../../crypto/kernel/kinds.ts'
 import { COMMITMENTS_AT_ONCE, MAX_KEY_TABLES, POINTS_AT_ONCE } from '../../crypto/kernel/limits.ts'
-import { createKernelMemory } from '../../crypto/kernel/memory.ts'
 import { createPlainArithmetic } from '../../crypto/plain-arithmetic.ts'
 import { isSound } from '../../crypto/self-test.ts'
+import { everyKernel } from '../support/kernels.ts'
 import { arithmeticSuite, times } from './arithmetic-suite.ts'
 
-function kernel(kind: KernelKind): Arithmetic {
-  const memory = createKernelMemory(kind)
-  assert.ok(memory !== undefined, `this engine runs the ${kind} kernel`)
-  return createKernelArithmetic(memory)
-}
-
-for (const kind of KERNEL_KINDS) arithmeticSuite(`of the ${kind} kernel`, () => kernel(kind))
+const named = await everyKernel()
+for (const [name, kernel] of named) arithmeticSuite(`of the ${name} kernel`, () => kernel)
 // It takes ten times as long as a kernel, and adds up noble's points.
 arithmeticSuite('in BigInt', createPlainArithmetic, 0.2)
 
 describe('the kernel', () => {
-  const kernels = KERNEL_KINDS.map(kernel)
+  const kernels = [...named.values()]
   const [arithmetic] = kernels as [Arithmetic]
 
   it('passes the test that it has to pass before it is used, as BigInt does, and a false one does not', () => {

@@ -2,10 +2,8 @@ import { strict as assert } from 'node:assert'
 import { AssertionFailure } from '../../base/index.ts'
 import { type BatchPlan, GENERATOR } from '../../crypto/index.ts'
 import { batchProgram } from '../../crypto/kernel/batch-program.ts'
-import { createKernelArithmetic } from '../../crypto/kernel/kernel-arithmetic.ts'
-import { KERNEL_KINDS } from '../../crypto/kernel/kinds.ts'
-import { createKernelMemory } from '../../crypto/kernel/memory.ts'
 import { withPlainBatch } from '../../crypto/plain-batch.ts'
+import { everyKernel } from '../support/kernels.ts'
 import { proofBatchSuite } from './proof-batch-suite.ts'
 
 const PLAN: BatchPlan = {
@@ -19,10 +17,7 @@ const PLAN: BatchPlan = {
 }
 
 proofBatchSuite('in BigInt', withPlainBatch, 8)
-for (const kind of KERNEL_KINDS) {
-  const memory = createKernelMemory(kind)
-  assert.ok(memory !== undefined, `this engine runs the ${kind} kernel`)
-  const arithmetic = createKernelArithmetic(memory)
+for (const [kind, arithmetic] of await everyKernel()) {
   proofBatchSuite(`in the ${kind} kernel`, arithmetic.withBatch)
 
   describe(`a batch of the ${kind} kernel`, () => {

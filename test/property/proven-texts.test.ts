@@ -11,9 +11,6 @@ import {
   ORDER,
   randomScalar,
 } from '../../crypto/index.ts'
-import { createKernelArithmetic } from '../../crypto/kernel/kernel-arithmetic.ts'
-import { KERNEL_KINDS } from '../../crypto/kernel/kinds.ts'
-import { createKernelMemory } from '../../crypto/kernel/memory.ts'
 import { withPlainBatch } from '../../crypto/plain-batch.ts'
 import { accelerateBallot } from '../../election/accelerator.ts'
 import { ballotText, statementTexts } from '../../election/answer-proofs.ts'
@@ -39,12 +36,9 @@ import {
 } from '../support/election/builders.ts'
 import { proveDisjunction } from '../support/election/prove-disjunction.ts'
 import { aCase, anAnswer, DAMAGE } from '../support/election/random-ballots.ts'
+import { everyKernel } from '../support/kernels.ts'
 
-const KERNELS = KERNEL_KINDS.map((kind): Arithmetic => {
-  const memory = createKernelMemory(kind)
-  assert.ok(memory !== undefined, `this engine runs the ${kind} kernel`)
-  return createKernelArithmetic(memory)
-})
+const KERNELS: readonly Arithmetic[] = [...(await everyKernel()).values()]
 
 /** Which texts are proven, one answer for all kernels. */
 function proven(election: Election, texts: readonly string[]): readonly boolean[] {

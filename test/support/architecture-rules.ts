@@ -64,6 +64,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   'base/sha256.ts': ['process', 'Buffer'],
   'base/ssz/lists.ts': ['Buffer', 'globalThis'],
   'crypto/kernel/relaxed-vectors.ts': ['process'],
+  'crypto/kernel/wide-kernel.ts': ['process'],
   'crypto/openssl.ts': ['process', 'Buffer'],
 }
 

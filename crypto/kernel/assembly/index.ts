@@ -22,7 +22,7 @@ export { arrangePoints, isNeutral, sumOfMultiples } from './batch'
 export { insertSteps, nextMatch, prepareStrides, stepKeys } from './logarithm'
 export { checkSubgroup } from './subgroup'
 export {
-  arrangePairs, copyParts, isChallenge, isSameText, isWritten, openRecords, pairsApart, readMessage, selectRecords, weighRecord, writeMessage,
+  addSums, arrangePairs, copyParts, isChallenge, isSameText, isWritten, pairsApart, readEighths, readMessage, selectRecords, weighRecord, writeMessage,
 } from './record'
 export { isFused } from './field'
 export { addMultiples } from './sums'

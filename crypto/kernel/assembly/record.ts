@@ -56,38 +56,33 @@ const P = memory.data(320)
 @inline function lengthOf(program: usize, list: usize): i32 { return load<i32>(program + list, 4) }
 
 /**
- * Reads the points that come with `count` records, multiplies them by 8 and computes the sums. Writes a flag for each record: 1 if all its coordinates
- * belong to points on the curve. Otherwise, all its pairs are set to the neutral element.
+ * Reads the `sentPairs` pairs that come with each of `count` records and multiplies them by 8. A record has room for `all` pairs. Writes a flag for
+ * each record: 1 if all its coordinates belong to points on the curve. Otherwise, its pairs are some other points on the curve.
  */
-export function openRecords(program: usize, pairs: usize, flags: usize, sent: usize, count: i32): void {
-  const sentPairs = load<i32>(program, SENT_PAIRS)
-  const all = load<i32>(program, PAIRS)
-  const hasSums = lengthOf(program, SUMS) > 0
+export function readEighths(pairs: usize, flags: usize, sent: usize, count: i32, sentPairs: i32, all: i32): void {
   for (let i = 0; i < count; i++) {
     const own = pairs + i * all * POINT
     const isGood = readDoubled(own, sent + i * sentPairs * 2 * AFFINE, sentPairs)
     store<u8>(flags + i, isGood ? 1 : 0)
-    if (!isGood) {
-      for (let k = 0; k < all; k++) setNeutral(own + k * POINT)
-      continue
-    }
     for (let k = 0; k < sentPairs; k++) {
+      if (!isGood) setNeutral(own + k * POINT)
       double(own + k * POINT, own + k * POINT, false)
       // Only sums need T here, because `normalise`, which follows, computes it again.
-      double(own + k * POINT, own + k * POINT, hasSums)
+      double(own + k * POINT, own + k * POINT, all > sentPairs)
     }
-    addSums(program, own, own + sentPairs * POINT)
   }
 }
 
-/** Computes the sums of a record. Each is given by its first and last pair. */
-function addSums(program: usize, pairs: usize, out: usize): void {
-  const count = lengthOf(program, SUMS)
-  for (let i = 0; i < count; i++) {
-    const sum = listAt(program, SUMS) + 8 * i
-    copyPoint(out, pairs + load<u32>(sum) * POINT)
-    for (let k = load<u32>(sum) + 1; k <= load<u32>(sum, 4); k++) addPoint(out, out, pairs + k * POINT)
-    out += POINT
+/** Computes the sums of `count` records. Each is given by its first and last pair. */
+export function addSums(program: usize, pairs: usize, count: i32): void {
+  for (let record = 0; record < count; record++) {
+    const own = pairs + record * load<i32>(program, PAIRS) * POINT
+    for (let i = 0; i < lengthOf(program, SUMS); i++) {
+      const sum = listAt(program, SUMS) + 8 * i
+      const out = own + (load<i32>(program, SENT_PAIRS) + i) * POINT
+      copyPoint(out, own + load<u32>(sum) * POINT)
+      for (let k = load<u32>(sum) + 1; k <= load<u32>(sum, 4); k++) addPoint(out, out, own + k * POINT)
+    }
   }
 }
 

@@ -1,0 +1,73 @@
+/** What both ways of computing the commitments of records share: `pair-commitments.ts` and `wide-commitments.ts`. */
+import { assert } from '../../base/index.ts'
+import type { BatchEquation, BatchPlan, BatchProof } from '../batch.ts'
+import { ciphertextsOf, type PlacedCiphertext } from './ciphertexts.ts'
+import type { KernelMemory } from './memory.ts'
+
+/** The addresses of a record in the kernel's memory, and of its pairs. */
+export interface PlacedRecord {
+  readonly record: number
+  readonly own: number
+}
+
+/** The equations of a plan by the ciphertexts and sums that they are about. */
+export interface ExactPlan {
+  readonly ciphertexts: readonly PlacedCiphertext[]
+  /** Ranges of ciphertexts, by their indexes. */
+  readonly sums: readonly (readonly [from: number, to: number])[]
+  /** The sums that are hashed, each with its index among the sums and its pair in a record. */
+  readonly hashed: readonly { readonly sum: number; readonly pair: number }[]
+  /** The equations. `number` is the index of a ciphertext, or of a sum; the sums come after the ciphertexts. */
+  readonly branches: readonly (BatchEquation & { readonly number: number })[]
+  /** The signature by the point at place 0, whose offset is `at`. Its commitment has place 1. */
+  readonly signature: BatchProof & { readonly at: number }
+}
+
+const plans = new WeakMap<BatchPlan, ExactPlan>()
+
+export function exactPlan(plan: BatchPlan): ExactPlan {
+  const known = plans.get(plan)
+  if (known !== undefined) return known
+  const credential = plan.written.find(({ place }) => place === 0)
+  const ciphertexts = ciphertextsOf(plan)
+  const numbers = new Map(ciphertexts.map(({ place }, number) => [place, number]))
+  const sums = new Map<string, readonly [number, number]>()
+  const numberOf = ([from, to]: BatchEquation['of']): number => {
+    const first = numbers.get(from)
+    const end = numbers.get(to - 2)
+    assert(first !== undefined && end !== undefined, 'equations are about written ciphertexts')
+    if (first === end) return first
+    sums.set(`${first} ${end}`, [first, end + 1])
+    return ciphertexts.length + [...sums.keys()].indexOf(`${first} ${end}`)
+  }
+  assert(credential !== undefined, 'a record begins with the point of its signature')
+  const branches = plan.equations.map((equation) => ({ ...equation, number: numberOf(equation.of) }))
+  const hashed = plan.sums.map(([from, to], i) => {
+    const first = numbers.get(from) ?? -1
+    const sum = [...sums.keys()].indexOf(`${first} ${first + Math.ceil((to - from) / 2) - 1}`)
+    assert(sum >= 0, 'a hashed sum is one that equations are about')
+    return { sum, pair: plan.points / 2 + i }
+  })
+  const exact = {
+    ciphertexts,
+    sums: [...sums.values()],
+    hashed,
+    branches,
+    signature: { ...plan.signature, at: credential.at },
+  }
+  plans.set(plan, exact)
+  return exact
+}
+
+/** The target and source offsets of parts that the kernel copies in one call. */
+type Parts = readonly (readonly [to: number, from: number])[]
+
+export function copier(
+  memory: KernelMemory,
+  parts: Parts,
+  bytes: number,
+): (out: number, source: number) => void {
+  const list = memory.reserve(8 * parts.length)
+  for (const [i, number] of parts.flat().entries()) memory.writeNumber(list + 4 * i, number)
+  return (out, source) => memory.functions.copyParts(out, source, list, parts.length, bytes)
+}

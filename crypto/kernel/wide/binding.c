@@ -1,0 +1,139 @@
+/**
+ * Makes the wide kernel an addon of Node.js. Each function takes the kernel's memory as a Uint8Array, and then the numbers that `KernelFunctions` in
+ * `memory.ts` names. It throws if an operand is not inside that memory.
+ *
+ * This file is compiled without vector instructions, so it runs on every processor. If the processor lacks them, the addon exports nothing.
+ */
+#include <node_api.h>
+#include <stdlib.h>
+#include <string.h>
+#include "wide.h"
+
+enum { MAX_NUMBERS = 6 };
+
+typedef struct {
+  uint8_t *memory;
+  size_t bytes;
+  uint32_t numbers[MAX_NUMBERS];
+  /** The reason why the call fails, or NULL. */
+  const char *fault;
+} Call;
+
+static const char *const OUTSIDE = "the operands of the wide kernel are inside its memory";
+
+/** Returns the address of `count` items. Notes a fault if they are not inside the memory. */
+static uint8_t *inside(Call *call, uint64_t at, uint64_t count, uint64_t item_bytes) {
+  if (count <= MAX_COUNT && at + count * item_bytes <= call->bytes) return call->memory + at;
+  call->fault = OUTSIDE;
+  return NULL;
+}
+
+static void decode(Call *call, const uint32_t *n) {
+  uint64_t count = n[3];
+  uint8_t *pairs = inside(call, n[0], (count + 1) / 2, POINT_BYTES);
+  uint8_t *flags = inside(call, n[1], count, 1);
+  uint8_t *source = inside(call, n[2], count, ENCODED_BYTES);
+  if (!call->fault) wide_decode(pairs, flags, source, count);
+}
+
+static void read_eighths(Call *call, const uint32_t *n) {
+  uint64_t count = n[3], sent_pairs = n[4], all_pairs = n[5];
+  uint8_t *pairs = inside(call, n[0], count * all_pairs, POINT_BYTES);
+  uint8_t *flags = inside(call, n[1], count, 1);
+  uint8_t *sent = inside(call, n[2], count * sent_pairs, 2 * AFFINE_BYTES);
+  if (sent_pairs > all_pairs) call->fault = OUTSIDE;
+  if (!call->fault) wide_read_eighths(pairs, flags, sent, count, sent_pairs, all_pairs);
+}
+
+static void normalise(Call *call, const uint32_t *n) {
+  uint8_t *pairs = inside(call, n[0], n[1], POINT_BYTES);
+  if (!call->fault) call->fault = wide_normalise(pairs, n[1]);
+}
+
+static void check_subgroup(Call *call, const uint32_t *n) {
+  uint8_t *results = inside(call, n[0], n[2], 1);
+  uint8_t *pairs = inside(call, n[1], n[2], POINT_BYTES);
+  if (!call->fault) wide_check_subgroup(results, pairs, n[2]);
+}
+
+static void sum_of_multiples(Call *call, const uint32_t *n) {
+  uint64_t apart = n[3], count = n[4], width = n[5];
+  uint8_t *out = inside(call, n[0], 1, POINT_BYTES);
+  uint8_t *addends = inside(call, n[1], count, POINT_BYTES);
+  uint8_t *scalars = inside(call, n[2], apart + count, SCALAR_BYTES);
+  if (apart > count || (width != 4 && width != 8)) call->fault = OUTSIDE;
+  if (!call->fault) call->fault = wide_sum_of_multiples(out, addends, scalars, apart, count, width);
+}
+
+/** Works on a copy of the list, so that no result can overwrite an address after its check. */
+static void combine(Call *call, const uint32_t *n) {
+  size_t count = n[1];
+  uint8_t *given = inside(call, n[0], count, sizeof(Combination));
+  if (call->fault || count == 0) return;
+  Combination *list = malloc(count * sizeof(Combination));
+  if (list == NULL) {
+    call->fault = "no memory is left";
+    return;
+  }
+  memcpy(list, given, count * sizeof(Combination));
+  for (const Combination *one = list; one < list + count; one++) {
+    const uint32_t points[] = {one->out, one->p, one->q}, scalars[] = {one->a[0], one->a[1], one->b[0], one->b[1]};
+    for (int i = 0; i < 3; i++) inside(call, points[i], 1, POINT_BYTES);
+    for (int i = 0; i < 4; i++) inside(call, scalars[i], 1, SCALAR_BYTES);
+  }
+  if (!call->fault) wide_combine(call->memory, list, count);
+  free(list);
+}
+
+typedef struct {
+  const char *name;
+  size_t numbers;
+  void (*run)(Call *, const uint32_t *);
+} Function;
+
+static const Function FUNCTIONS[] = {
+  {"decode", 4, decode},
+  {"readEighths", 6, read_eighths},
+  {"normalise", 2, normalise},
+  {"checkSubgroup", 3, check_subgroup},
+  {"sumOfMultiples", 6, sum_of_multiples},
+  {"combine", 2, combine},
+};
+
+static napi_value run(napi_env env, napi_callback_info info) {
+  napi_value values[1 + MAX_NUMBERS];
+  size_t given = 1 + MAX_NUMBERS;
+  void *data = NULL, *memory = NULL;
+  napi_typedarray_type type;
+  Call call = {0};
+  bool is_read = napi_get_cb_info(env, info, &given, values, NULL, &data) == napi_ok &&
+    napi_get_typedarray_info(env, values[0], &type, &call.bytes, &memory, NULL, NULL) == napi_ok && type == napi_uint8_array && memory != NULL;
+  const Function *function = data;
+  for (size_t i = 0; is_read && i < function->numbers; i++) is_read = napi_get_value_uint32(env, values[1 + i], &call.numbers[i]) == napi_ok;
+  call.memory = memory;
+  if (is_read) function->run(&call, call.numbers);
+  else call.fault = "the wide kernel takes its memory and numbers";
+  if (call.fault) napi_throw_error(env, NULL, call.fault);
+  return NULL;
+}
+
+/** Whether the processor has the instructions of this build. The compiler's test also asks whether the system saves their registers. */
+static bool is_supported(void) {
+#ifdef PORTABLE
+  return true;
+#else
+  __builtin_cpu_init();
+  return __builtin_cpu_supports("avx512f") && __builtin_cpu_supports("avx512dq") && __builtin_cpu_supports("avx512ifma");
+#endif
+}
+
+NAPI_MODULE_INIT() {
+  if (!is_supported()) return exports;
+  for (size_t i = 0; i < sizeof FUNCTIONS / sizeof *FUNCTIONS; i++) {
+    const Function *function = &FUNCTIONS[i];
+    napi_value value;
+    if (napi_create_function(env, function->name, NAPI_AUTO_LENGTH, run, (void *)function, &value) != napi_ok) return NULL;
+    if (napi_set_named_property(env, exports, function->name, value) != napi_ok) return NULL;
+  }
+  return exports;
+}

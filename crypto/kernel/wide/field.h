@@ -1,0 +1,158 @@
+/**
+ * Eight elements of the field with p = 2^255 - 19, one in each lane. An element has five unsigned limbs, and its value is the sum of x_i 2^(51 i).
+ *
+ * There is one bound: every operation accepts and returns limbs below 2^51 + 2^18. So they fit the 52 bits of a factor, and are less than the limbs of 2p.
+ */
+#pragma once
+#include "lanes.h"
+
+enum { LIMBS = 5 };
+#define LIMB_MASK ((1ull << 51) - 1)
+
+typedef struct {
+  Lanes limb[LIMBS];
+} Field;
+
+/** A number by its limbs, in all lanes. */
+INLINE Field constant(uint64_t x0, uint64_t x1, uint64_t x2, uint64_t x3, uint64_t x4) {
+  return (Field){{in_all_lanes(x0), in_all_lanes(x1), in_all_lanes(x2), in_all_lanes(x3), in_all_lanes(x4)}};
+}
+INLINE Field small(uint64_t number) { return constant(number, 0, 0, 0, 0); }
+
+/** 2^((p - 1)/4), a square root of -1. */
+#define ROOT_OF_MINUS_ONE constant(0x61b274a0ea0b0, 0xd5a5fc8f189d, 0x7ef5e9cbd0c60, 0x78595a6804c9e, 0x2b8324804fc1d)
+
+/** Limb i of p. */
+INLINE uint64_t modulus_limb(int i) { return i == 0 ? LIMB_MASK - 18 : LIMB_MASK; }
+
+/** Carries all limbs at once, whatever their size. A carry is below 2^13, and the highest one counts 19 times, because 2^255 = 19. */
+INLINE Field carried(Field a) {
+  Field d;
+  d.limb[0] = plus_low(a.limb[0] & LIMB_MASK, a.limb[4] >> 51, in_all_lanes(19));
+  UNROLLED for (int i = 1; i < LIMBS; i++) d.limb[i] = (a.limb[i] & LIMB_MASK) + (a.limb[i - 1] >> 51);
+  return d;
+}
+
+FIELD_OPERATION Field sum(Field a, Field b) {
+  UNROLLED for (int i = 0; i < LIMBS; i++) a.limb[i] += b.limb[i];
+  return carried(a);
+}
+
+FIELD_OPERATION Field difference(Field a, Field b) {
+  UNROLLED for (int i = 0; i < LIMBS; i++) a.limb[i] += 2 * modulus_limb(i) - b.limb[i];
+  return carried(a);
+}
+
+INLINE Field negated(Field a) { return difference(small(0), a); }
+
+/** Reduces the ten columns of a product. Each is below 2^56, so with 19 times another one it is below 2^61. */
+INLINE Field from_columns(const Lanes columns[2 * LIMBS]) {
+  Field d;
+  UNROLLED for (int i = 0; i < LIMBS; i++) {
+    Lanes upper = columns[i + LIMBS];
+    d.limb[i] = columns[i] + upper + (upper << 1) + (upper << 4);
+  }
+  return carried(d);
+}
+
+/** The high half of a product of limbs begins at bit 52, so it counts twice in the next column. */
+FIELD_OPERATION Field product(Field a, Field b) {
+  Lanes columns[2 * LIMBS] = {0};
+  UNROLLED for (int i = 0; i < LIMBS; i++)
+    UNROLLED for (int j = 0; j < LIMBS; j++) columns[i + j + 1] = plus_high(columns[i + j + 1], a.limb[i], b.limb[j]);
+  UNROLLED for (int k = 0; k < 2 * LIMBS; k++) columns[k] += columns[k];
+  UNROLLED for (int i = 0; i < LIMBS; i++)
+    UNROLLED for (int j = 0; j < LIMBS; j++) columns[i + j] = plus_low(columns[i + j], a.limb[i], b.limb[j]);
+  return from_columns(columns);
+}
+
+/** Products of different limbs occur twice. So there are halves that count once, twice and four times. */
+FIELD_OPERATION Field square(Field a) {
+  Lanes once[2 * LIMBS] = {0}, twice[2 * LIMBS] = {0}, fourfold[2 * LIMBS] = {0};
+  UNROLLED for (int i = 0; i < LIMBS; i++) {
+    once[2 * i] = plus_low(once[2 * i], a.limb[i], a.limb[i]);
+    twice[2 * i + 1] = plus_high(twice[2 * i + 1], a.limb[i], a.limb[i]);
+    UNROLLED for (int j = i + 1; j < LIMBS; j++) {
+      twice[i + j] = plus_low(twice[i + j], a.limb[i], a.limb[j]);
+      fourfold[i + j + 1] = plus_high(fourfold[i + j + 1], a.limb[i], a.limb[j]);
+    }
+  }
+  UNROLLED for (int k = 0; k < 2 * LIMBS; k++) once[k] += (twice[k] << 1) + (fourfold[k] << 2);
+  return from_columns(once);
+}
+
+/** A product that is called and not copied, for formulas that run seldom. */
+NOT_INLINE Field times(Field a, Field b) { return product(a, b); }
+
+FIELD_OPERATION Field choose(Mask is_first, Field first, Field second) {
+  UNROLLED for (int i = 0; i < LIMBS; i++) first.limb[i] = choose_lanes(is_first, first.limb[i], second.limb[i]);
+  return first;
+}
+
+/** The value in 0..p-1, with limbs below 2^51. An element is below 2p, so p is subtracted once if adding 19 carries to 2^255. */
+NOT_INLINE Field canonical(Field a) {
+  Lanes carry = in_all_lanes(19);
+  UNROLLED for (int i = 0; i < LIMBS; i++) carry = (a.limb[i] + carry) >> 51;
+  carry = -carry & 19;
+  UNROLLED for (int i = 0; i < LIMBS; i++) {
+    Lanes whole = a.limb[i] + carry;
+    a.limb[i] = whole & LIMB_MASK;
+    carry = whole >> 51;
+  }
+  return a;
+}
+
+INLINE Mask has_same_limbs(Field a, Field b) {
+  Lanes different = {0};
+  UNROLLED for (int i = 0; i < LIMBS; i++) different |= a.limb[i] ^ b.limb[i];
+  return different == 0;
+}
+
+NOT_INLINE Mask is_zero(Field a) { return has_same_limbs(canonical(a), small(0)); }
+INLINE Mask is_equal(Field a, Field b) { return is_zero(difference(a, b)); }
+
+/** The number in bits 0 to 254 of four little-endian words. It may be p or more. */
+INLINE Field from_words(const Lanes words[4]) {
+  return (Field){{
+    words[0] & LIMB_MASK,
+    (words[0] >> 51 | words[1] << 13) & LIMB_MASK,
+    (words[1] >> 38 | words[2] << 26) & LIMB_MASK,
+    (words[2] >> 25 | words[3] << 39) & LIMB_MASK,
+    (words[3] >> 12) & LIMB_MASK,
+  }};
+}
+
+/** Whether a result of `from_words` is below p. */
+INLINE Mask is_canonical(Field a) { return has_same_limbs(canonical(a), a); }
+
+/** a^(2^count) b */
+NOT_INLINE Field squared_and_times(Field a, int count, Field b) {
+  for (int i = 0; i < count; i++) a = square(a);
+  return times(a, b);
+}
+
+/** a^((p - 5)/8) = a^(2^252 - 3). Each `ones_n` is a^(2^n - 1). */
+NOT_INLINE Field power_for_root(Field a) {
+  Field ones_2 = squared_and_times(a, 1, a);
+  Field ones_5 = squared_and_times(squared_and_times(ones_2, 2, ones_2), 1, a);
+  Field ones_10 = squared_and_times(ones_5, 5, ones_5);
+  Field ones_20 = squared_and_times(ones_10, 10, ones_10);
+  Field ones_50 = squared_and_times(squared_and_times(ones_20, 20, ones_20), 10, ones_10);
+  Field ones_100 = squared_and_times(ones_50, 50, ones_50);
+  Field ones_250 = squared_and_times(squared_and_times(ones_100, 100, ones_100), 50, ones_50);
+  return squared_and_times(ones_250, 2, a);
+}
+
+/** 1/a = a^(p - 2), and p - 2 = 8 (2^252 - 3) + 3. */
+NOT_INLINE Field inverse(Field a) { return squared_and_times(power_for_root(a), 3, squared_and_times(a, 1, a)); }
+
+/** Computes a square root of u/v (RFC 8032, section 5.1.3), and returns the lanes in which there is one. */
+NOT_INLINE Mask root_of_fraction(Field *root, Field u, Field v) {
+  Field v3 = times(times(v, v), v);
+  Field uv3 = times(u, v3);
+  Field x = times(uv3, power_for_root(times(uv3, times(v3, v))));
+  Field check = times(times(x, x), v);
+  Mask is_root = is_equal(check, u);
+  *root = choose(is_root, x, times(x, ROOT_OF_MINUS_ONE));
+  return is_root | is_zero(sum(check, u));
+}

@@ -1,0 +1,50 @@
+/** Compiles the wide kernel (`crypto/kernel/wide`) with the system's C compiler: GCC from version 12 on, or Clang. psephos also works without it. */
+import { execFile } from 'node:child_process'
+import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { WIDE_KERNEL_FILE } from '../../crypto/kernel/wide-kernel.ts'
+import { ROOT } from './settings.ts'
+
+const execute = promisify(execFile)
+const SOURCES = join(ROOT, 'crypto/kernel/wide')
+/** The file that asks the processor for its instructions, and so must not use them. */
+const BINDING = 'binding.c'
+const INSTRUCTIONS = ['-mavx512f', '-mavx512dq', '-mavx512ifma']
+const OPTIONS = [
+  ...['-std=gnu11', '-O2', '-fPIC', '-fvisibility=hidden', '-fstack-protector-strong'],
+  // Vectors are passed only to functions of the same file, so their calling convention does not matter.
+  ...['-Wall', '-Wextra', '-Wno-psabi'],
+  `-I${join(ROOT, 'node_modules/node-api-headers/include')}`,
+]
+
+/** Writes the addon to `file`. A portable one is for tests: it is slow, and runs on every processor. `more` are further options of the compiler. */
+export async function compileWideKernel(
+  file: string,
+  isPortable = false,
+  more: readonly string[] = [],
+): Promise<void> {
+  const directory = await mkdtemp(join(tmpdir(), 'psephos-wide-'))
+  try {
+    const cc = (...words: readonly string[]) =>
+      execute('cc', [...OPTIONS, ...more, ...words], { cwd: SOURCES })
+    const binding = join(directory, 'binding.o')
+    const others = (await readdir(SOURCES)).filter((name) => name.endsWith('.c') && name !== BINDING).sort()
+    await cc(...(isPortable ? ['-DPORTABLE'] : []), '-c', BINDING, '-o', binding)
+    await cc(...(isPortable ? [] : INSTRUCTIONS), '-shared', ...others, binding, '-o', file)
+  } finally {
+    await rm(directory, { recursive: true, force: true })
+  }
+}
+
+/** Adds the wide kernel to the program in `directory` on Linux for x64. If that fails, says what the program lacks. */
+export async function buildWideKernel(directory: string): Promise<void> {
+  if (process.platform !== 'linux' || process.arch !== 'x64') return
+  await compileWideKernel(join(directory, WIDE_KERNEL_FILE)).catch(({ message }: Error) => {
+    const reason = /error: .*/.exec(message)?.[0] ?? 'there is no C compiler'
+    console.error(
+      `The wide kernel was not built (${reason}). psephos works without it, but verifies ballots more slowly on processors with AVX-512. To get it, install GCC 12 or newer and build again.`,
+    )
+  })
+}

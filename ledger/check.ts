@@ -13,6 +13,7 @@ import { checkMixingPart } from './mixing.ts'
 import { mixedQuestions } from './mixnet.ts'
 import { checkPaperTotals, checkRollStrike } from './paper.ts'
 import { checkChunk, checkNextChunk } from './pending-roll.ts'
+import { hasPlace } from './place-set.ts'
 import { voterOf } from './roll.ts'
 import { phaseAfterOpen } from './sorting.ts'
 import { findElection, isRegistered, type State } from './state.ts'
@@ -200,7 +201,8 @@ function checkBallot(election: ElectionState, ballot: AnyBallot, time: number): 
   if (isStruckOff(election, place))
     return refuse('struck-off', `the voter ${toHex(ballot.credential)} is struck off: voted on paper`)
   const id = ballotId(ballot)
-  if (boardPosition(election, id) !== undefined)
+  // The id covers the credential, so only a voter who has voted can have this ballot on the board.
+  if (hasPlace(election.voted, place) && boardPosition(election, id) !== undefined)
     return refuse('ballot-exists', `the ballot ${tracker(id)} has been on the board before`)
   return checkRoom(election.ballots.length)
 }

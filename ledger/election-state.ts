@@ -13,7 +13,6 @@ import type { CeremonyMoment } from './ceremony-time.ts'
 import { EMPTY_TRIE, type IdAt, type IdTrie, positionOf, trieRoot, withIds } from './id-trie.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from './limits.ts'
 import {
-  isZeroAt,
   type ListTree,
   listRoot,
   valueAt,
@@ -24,6 +23,7 @@ import {
 } from './list-tree.ts'
 import { ZERO_ROOT } from './merkle.ts'
 import { type PendingRoll, progressOf } from './pending-roll.ts'
+import { hasPlace, NO_PLACES, type PlaceSet, withPlaces } from './place-set.ts'
 import type { Roll } from './roll.ts'
 import { emptyBook, type TicketBook } from './ticket-book.ts'
 import { trusteesOf } from './trustees.ts'
@@ -62,6 +62,8 @@ export interface ElectionState {
   readonly counting: ListTree
   /** The voter's place on the roll, by position on the board; see voter-places.ts. */
   readonly voters: ListTree
+  /** The places of all voters with a ballot on the board. Most ballots are a voter's first, and for those this saves the search in `seen` and `counting`. */
+  readonly voted: PlaceSet
   /** The registrars that have struck off the voter, by place on the roll; see paper.ts. */
   readonly strikes: ListTree
   /** Sum of the ballots that count; from `open` on. */
@@ -111,6 +113,7 @@ export function newElection(
     seen: EMPTY_TRIE,
     counting,
     voters: NO_VOTERS,
+    voted: NO_PLACES,
     strikes: zeroList(ROLL_DEPTH),
     numbers: new Map(),
     numbersHashes: zeroList(ROLL_DEPTH),
@@ -177,7 +180,7 @@ export function boardPosition(election: ElectionState, ballotId: Uint8Array): nu
 }
 
 export function countingBallot(election: ElectionState, place: number): Uint8Array | undefined {
-  if (isZeroAt(election.counting, place)) return undefined
+  if (!hasPlace(election.voted, place)) return undefined
   const id = valueAt(election.counting, place)
   return equalBytes(id, STRUCK_OFF) ? undefined : id
 }
@@ -193,7 +196,7 @@ export function withBallots(
   ids: readonly Uint8Array[],
   places: readonly number[],
 ): ElectionState {
-  const { ballots, seen, counting, voters } = election
+  const { ballots, seen, counting, voters, voted } = election
   // Sorts numbers with the place above the ballot's index, which is much faster than comparing pairs.
   const sorted = Float64Array.from(places, (place, i) => place * ids.length + i).sort()
   const last: [number, Uint8Array][] = []
@@ -208,6 +211,7 @@ export function withBallots(
     seen: withIds(seen, ids, ballots.length, idAt(election)),
     counting: withValues(counting, last),
     voters: withVoters(voters, ballots.length, places),
+    voted: withPlaces(voted, places),
   }
 }
 

@@ -8,7 +8,7 @@
  * work here. The marks avoid nearly all reads for ids that are not in the map.
  *
  * An empty node has the hash zero (32 bytes). The hash of a bucket is SHA-256 over a tag and its ids, ascending. The hash of a branch is
- * SHA-256 over another tag and the hashes of its sixteen children. Hashes are computed once a node, when a root or a proof needs them. The
+ * SHA-256 over another tag and the hashes of its sixteen children. Hashes are computed when a root or a proof needs them. The
  * path of an absent id, down to the bucket where it would be, proves its absence.
  */
 import { assert, compareBytes, concat, equalBytes, utf8, writeSha256 } from '../base/index.ts'
@@ -16,6 +16,7 @@ import { sha256 } from '../crypto/index.ts'
 import { isBranch as areHashes, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
 const WIDTH = 16
+const ALL_CHILDREN: number = 2 ** WIDTH - 1
 const NIBBLES = 64
 const BUCKET_TAG: Uint8Array = utf8('psephos/id-bucket/1')
 const BRANCH_TAG: Uint8Array = utf8('psephos/id-branch/1')
@@ -28,9 +29,13 @@ type Bucket = readonly number[]
 /** Sixteen children, by the next nibble. */
 interface Branch {
   readonly children: readonly (TrieNode | undefined)[]
-  /** The hashed bytes: the tag and the children's hashes. A set bit in `stale` marks a child whose hash is out of date. */
+  /** Whether a child is a branch. */
+  readonly hasBranches: boolean
+  /** The hashed bytes: the tag and the children's hashes. A set bit in `stale` marks a child whose hash is out of date or missing. */
   content: Uint8Array | undefined
   stale: number
+  /** Whether another version may have the same `content`, so that it must be copied before it changes. */
+  isShared: boolean
 }
 
 type TrieNode = Bucket | Branch
@@ -121,20 +126,36 @@ function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: Id
   if (branch === undefined || isBucket(branch)) {
     below = branch === undefined ? more : branch.concat(more)
     if (below.length < WIDTH) return below
-    branch = { children: new Array(WIDTH).fill(undefined), content: undefined, stale: 0 }
+    branch = {
+      children: new Array(WIDTH).fill(undefined),
+      hasBranches: false,
+      content: undefined,
+      stale: 0,
+      isShared: false,
+    }
   }
   assert(level < NIBBLES, 'two ids differ somewhere')
   const childOf = (place: number): number => nibble(idAt(below[place]! % MARK_UNIT), level)
   const children = branch.children.slice()
-  let { stale } = branch
+  let { stale, hasBranches } = branch
   for (let from = 0, to = 0; from < below.length; from = to) {
     const at = childOf(from)
     do to += 1
     while (to < below.length && childOf(to) === at)
     children[at] = grown(children[at], level + 1, below.slice(from, to), idAt)
+    hasBranches ||= !isBucket(children[at])
     stale |= 1 << at
   }
-  return { children, content: branch.content, stale }
+  const { content } = branch
+  // A new array for nearly every id would cost more than the hashing. So a branch above buckets hands its content on, and hashes its buckets again if it is
+  // still asked. Higher branches share theirs, because they would have to hash far more.
+  const isShared = branch.isShared || hasBranches
+  if (isShared) branch.isShared = true
+  else {
+    branch.content = undefined
+    branch.stale = ALL_CHILDREN
+  }
+  return { children, hasBranches, content, stale, isShared }
 }
 
 export function trieRoot(trie: IdTrie, idAt: IdAt): Uint8Array {
@@ -158,11 +179,15 @@ function bucketBytes(ids: readonly Uint8Array[]): Uint8Array {
 
 function contentOf(branch: Branch, idAt: IdAt): Uint8Array {
   if (branch.content !== undefined && branch.stale === 0) return branch.content
-  const content = branch.content?.slice() ?? concat(BRANCH_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
-  for (let at = 0, stale = branch.stale; stale !== 0; at++, stale >>= 1)
-    if ((stale & 1) === 1) writeSha256(content, hashPlace(at), hashedOf(branch.children[at]!, idAt))
+  const kept = branch.isShared ? branch.content?.slice() : branch.content
+  const content = kept ?? concat(BRANCH_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
+  for (let at = 0, stale = branch.stale; stale !== 0; at++, stale >>= 1) {
+    const child = (stale & 1) === 1 ? branch.children[at] : undefined
+    if (child !== undefined) writeSha256(content, hashPlace(at), hashedOf(child, idAt))
+  }
   branch.content = content
   branch.stale = 0
+  branch.isShared = false
   return content
 }
 

@@ -135,14 +135,6 @@ export function viewAt(list: ListTree, index: number): Uint8Array {
   return pageOf(list, index)?.bytes.subarray(at, at + ROOT_BYTES) ?? ZERO_ROOT
 }
 
-export function isZeroAt(list: ListTree, index: number): boolean {
-  const bytes = pageOf(list, index)?.bytes
-  if (bytes === undefined) return true
-  const from = placeIn(PAGE_DEPTH, index) * ROOT_BYTES
-  for (let at = from; at < from + ROOT_BYTES; at++) if (bytes[at] !== 0) return false
-  return true
-}
-
 function pageOf(list: ListTree, index: number): Page | undefined {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
   let { tree, depth: level } = list

@@ -18,6 +18,7 @@ import { listFrom } from './list-tree.ts'
 import { loadNumbers, withMixnet } from './load-mixnet.ts'
 import { strikersCount, strikersValue } from './paper.ts'
 import { newPendingRoll, type PendingRoll, withChunk } from './pending-roll.ts'
+import { NO_PLACES, withPlaces } from './place-set.ts'
 import { RELEASE, type Release } from './protocol-version.ts'
 import { decodeRecord, recordRoot } from './record.ts'
 import { buildRoll, ENTRY_BYTES, hashedChunk, type Roll, weightIn } from './roll.ts'
@@ -207,7 +208,7 @@ function loadBoard(
   roll: Roll | undefined,
   { board, strikes: strikers }: ElectionParts,
   { draft, paper }: ElectionRecord,
-): Pick<ElectionState, 'ballots' | 'seen' | 'counting' | 'voters' | 'strikes'> {
+): Pick<ElectionState, 'ballots' | 'seen' | 'counting' | 'voters' | 'voted' | 'strikes'> {
   const voters = roll?.voters ?? 0
   /** By place on the roll: the position of the voter's last ballot plus one, or 0 if there is none. */
   const last = new Uint32Array(voters)
@@ -239,8 +240,13 @@ function loadBoard(
     seen,
     counting,
     voters: votersFrom(board.length(), (position) => board.at(position)!.place),
+    voted: withPlaces(NO_PLACES, placesIn(last)),
     strikes,
   }
+}
+
+function* placesIn(last: Uint32Array): Generator<number> {
+  for (let place = 0; place < last.length; place++) if (last[place] !== 0) yield place
 }
 
 function loadTickets({ tickets }: ElectionParts): TicketBook {

@@ -10,14 +10,15 @@ const PLACES = 8
 const PLACES_DEPTH = 3
 const PLACE_BYTES: number = ROOT_BYTES / PLACES
 
+/** Values are written here and copied, because a view of a new array would move that array to separate memory, which is slow. */
+const VALUE: Uint8Array = new Uint8Array(ROOT_BYTES)
+const VALUE_VIEW: DataView = new DataView(VALUE.buffer)
+
 export const NO_VOTERS: ListTree = zeroList(BOARD_DEPTH - PLACES_DEPTH)
 
-function viewOf(value: Uint8Array): DataView {
-  return new DataView(value.buffer, value.byteOffset, ROOT_BYTES)
-}
-
 export function voterAt(voters: ListTree, position: number): number {
-  return viewOf(viewAt(voters, Math.floor(position / PLACES))).getUint32((position % PLACES) * PLACE_BYTES)
+  const { buffer, byteOffset } = viewAt(voters, Math.floor(position / PLACES))
+  return new DataView(buffer, byteOffset).getUint32((position % PLACES) * PLACE_BYTES)
 }
 
 export function withVoters(voters: ListTree, position: number, places: readonly number[]): ListTree {
@@ -37,9 +38,8 @@ export function votersFrom(length: number, place: (position: number) => number):
 }
 
 function eightPlaces(index: number, length: number, place: (position: number) => number): Uint8Array {
-  const value = new Uint8Array(ROOT_BYTES)
-  const view = viewOf(value)
+  VALUE.fill(0)
   for (let at = 0; at < PLACES && index * PLACES + at < length; at++)
-    view.setUint32(at * PLACE_BYTES, place(index * PLACES + at))
-  return value
+    VALUE_VIEW.setUint32(at * PLACE_BYTES, place(index * PLACES + at))
+  return VALUE.slice()
 }

@@ -79,6 +79,30 @@ describe('a set of ids', () => {
     )
   })
 
+  it('keeps the roots of all versions if several grow out of one, whenever they are asked for', () => {
+    const step = fc.record({ from: fc.nat(), count: fc.nat(40), asked: fc.option(fc.nat()) })
+    fc.assert(
+      fc.property(fc.array(step, { maxLength: 12, size: 'max' }), (steps) => {
+        const versions: [IdTrie, readonly Uint8Array[]][] = [[EMPTY_TRIE, []]]
+        const check = (number: number): void => {
+          const [trie, ids] = versions[number % versions.length]!
+          const idAt = (at: number): Uint8Array => ids[at]!
+          const root = plainRoot(ids.map(toHex))
+          assert.deepEqual(trieRoot(trie, idAt), root)
+          assert.ok(isAbsent(root, sha256('other'), proveAbsence(trie, sha256('other'), idAt)))
+        }
+        for (const [number, { from, count, asked }] of steps.entries()) {
+          const [trie, ids] = versions.at(-1 - (from % Math.min(3, versions.length)))!
+          const more = Array.from({ length: count }, (_, i) => sha256(`${number} ${i}`).with(0, i % 32))
+          versions.push([withIds(trie, more, ids.length, (at) => ids[at]!), [...ids, ...more]])
+          if (asked !== null) check(asked)
+        }
+        for (const number of versions.keys()) check(number)
+      }),
+      { numRuns: 200 },
+    )
+  })
+
   it('finds each of its ids and no other, and proves of each other id that it is not there', () => {
     fc.assert(
       fc.property(ANY_SET, fc.array(ANY_ID, { maxLength: 10 }), (ids, others) => {

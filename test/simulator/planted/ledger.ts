@@ -38,8 +38,8 @@ export const LEDGER: readonly PlantedBug[] = [
     edits: [
       {
         file: 'ledger/check.ts',
-        find: 'if (boardPosition(election, id) !== undefined)',
-        replace: 'if (boardPosition(election, id) === -1)',
+        find: 'boardPosition(election, id) !== undefined',
+        replace: 'boardPosition(election, id) === -1',
       },
       {
         file: 'ledger/id-trie.ts',

@@ -6,7 +6,7 @@ import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
 import { unwrap } from '../base/index.ts'
-import { decodeBallotFile, encodeBallotFile } from '../cli/load/ballot-file.ts'
+import { type BallotList, decodeBallotFile, encodeBallotFile } from '../cli/load/ballot-file.ts'
 import { networkIdOf, parseGenesis } from '../ledger/index.ts'
 import { inTemporaryDirectory } from '../test/support/temporary-directory.ts'
 import { type MadeNetwork, withNetwork } from './made-network.ts'
@@ -25,7 +25,7 @@ type About = Pick<MadeNetwork, 'nodes' | 'head' | 'code'> & {
 /** Runs `use` with a network of four validators and at least this many ballots that are not cast yet. */
 export async function withKeptNetwork<T>(
   ballots: number,
-  use: (network: MadeNetwork) => Promise<T>,
+  use: (network: MadeNetwork, ballots: BallotList) => Promise<T>,
 ): Promise<T> {
   const kept = join(homedir(), '.cache', 'psephos-bench', 'network')
   const { nodes, head, code } = (await loadAbout(kept, ballots)) ?? (await make(kept, ballots))
@@ -40,7 +40,10 @@ export async function withKeptNetwork<T>(
     const file = new Uint8Array(await readFile(genesisPath))
     const trust = { genesis: unwrap(parseGenesis(file)), networkId: networkIdOf(file) }
     const moved = nodes.map((node) => ({ ...node, home: join(directory, basename(node.home)) }))
-    return use({ directory, trust, genesisPath, nodes: moved, head, uuid, electionHash, code, spare })
+    return use(
+      { directory, trust, genesisPath, nodes: moved, head, uuid, electionHash, code, spare: [] },
+      spare,
+    )
   })
 }
 

@@ -30,35 +30,38 @@ const READY_TRIES = 60
 export async function run(report: Report, { rate, seconds }: Options): Promise<void> {
   const warming = { rate: Math.ceil(WARM_UP_RATE * rate), seconds: WARM_UP_S, warmUp: 0 }
   const first = ballotsNeeded(warming)
-  await withKeptNetwork(first + ballotsNeeded({ rate, seconds, warmUp: LEAD_S }), async (network) => {
-    const writes = await withEtcd(writesPerSecond)
-    await withDaemons(network, async (daemons) => {
-      progress(
-        `${warming.rate} ballots a second for ${WARM_UP_S} s, then ${rate} for ${LEAD_S} + ${seconds} s`,
-      )
-      const warmed = await cast(daemons, { ...warming, ballots: network.spare })
-      const load = { ballots: network.spare.slice(first), rate, seconds, warmUp: LEAD_S }
-      let outcome: LoadOutcome | undefined
-      const { cpuMs } = await costsOf([...daemons.pids, process.pid], async () => {
-        outcome = await cast(daemons, load)
+  await withKeptNetwork(
+    first + ballotsNeeded({ rate, seconds, warmUp: LEAD_S }),
+    async (network, ballots) => {
+      const writes = await withEtcd(writesPerSecond)
+      await withDaemons(network, async (daemons) => {
+        progress(
+          `${warming.rate} ballots a second for ${WARM_UP_S} s, then ${rate} for ${LEAD_S} + ${seconds} s`,
+        )
+        const warmed = await cast(daemons, { ...warming, ballots })
+        const load = { ballots: ballots.slice(first), rate, seconds, warmUp: LEAD_S }
+        let outcome: LoadOutcome | undefined
+        const { cpuMs } = await costsOf([...daemons.pids, process.pid], async () => {
+          outcome = await cast(daemons, load)
+        })
+        const { window, fates } = outcome!
+        report('network-vs-etcd.rate', window.finalisedPerSecond, 'a second', {
+          against: ["etcd's writes", writes],
+          note: `${window.finalisedPerSecond.toFixed(0)} of ${rate} that were due each second`,
+        })
+        report('network-vs-etcd.p95', window.fromDue.p95 ?? Number.NaN, 'ms', {
+          note: 'from when a ballot was due until a certified block with it was read',
+        })
+        const missing = [warmed.fates, fates].reduce((sum, one) => sum + one.offered - one.finalised, 0)
+        report('network-vs-etcd.lost', missing, 'ballots', { note: `of ${first + fates.offered}` })
+        const each = cpuMs.map((ms) => ms / fates.offered)
+        const client = each.pop()!
+        report('network-vs-etcd.cpu', each.reduce((sum, ms) => sum + ms) / each.length, 'ms', {
+          note: `of a core, a ballot and daemon; the client took ${client.toFixed(3)} ms a ballot`,
+        })
       })
-      const { window, fates } = outcome!
-      report('network-vs-etcd.rate', window.finalisedPerSecond, 'a second', {
-        against: ["etcd's writes", writes],
-        note: `${window.finalisedPerSecond.toFixed(0)} of ${rate} that were due each second`,
-      })
-      report('network-vs-etcd.p95', window.fromDue.p95 ?? Number.NaN, 'ms', {
-        note: 'from when a ballot was due until a certified block with it was read',
-      })
-      const missing = [warmed.fates, fates].reduce((sum, one) => sum + one.offered - one.finalised, 0)
-      report('network-vs-etcd.lost', missing, 'ballots', { note: `of ${first + fates.offered}` })
-      const each = cpuMs.map((ms) => ms / fates.offered)
-      const client = each.pop()!
-      report('network-vs-etcd.cpu', each.reduce((sum, ms) => sum + ms) / each.length, 'ms', {
-        note: `of a core, a ballot and daemon; the client took ${client.toFixed(3)} ms a ballot`,
-      })
-    })
-  })
+    },
+  )
 }
 
 /** Runs three members of etcd on this machine, and stops them after `use`. */

@@ -94,8 +94,11 @@ export const MAX_PEER_BUDGETS = 1024
 export const GOSSIP_BATCH_TRANSACTION_MS = 40
 /** Longest time between two batches that are not full. */
 export const GOSSIP_BATCH_INTERVAL_MS = 200
-/** Bytes of a gossiped batch. A node verifies all its proofs before it forwards the batch, and must finish while gossip still remembers the message. */
-export const MAX_GOSSIP_BATCH_BYTES: number = 256 * KIB
+/**
+ * Bytes of a gossiped batch. A node verifies all its proofs before it forwards the batch, and must finish while gossip still remembers the message. A full
+ * batch of yes/no ballots fits, because a small rest would wait, and cost every node nearly as much as the batch.
+ */
+export const MAX_GOSSIP_BATCH_BYTES: number = 320 * KIB
 /** Transactions in a gossiped batch: as many ballots as are verified at once. */
 export const MAX_GOSSIP_BATCH_TRANSACTIONS = 256
 /** The node gossips a transaction again if it is not final after this time, because gossip may have lost it (T27). */

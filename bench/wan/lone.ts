@@ -1,6 +1,7 @@
 /** Submits one ballot after the other to the validator on this host, and waits until it reads each in a certified block there. */
 import { setTimeout as wait } from 'node:timers/promises'
 import { assert, equalBytes } from '../../base/index.ts'
+import { arrayOf } from '../../cli/load/ballot-file.ts'
 import { follow } from '../../cli/load/follow.ts'
 import { steadyClock } from '../../cli/load/load.ts'
 import { reachTakers, type Taker } from '../../cli/load/offer.ts'
@@ -32,7 +33,7 @@ const FINAL_TIMEOUT_MS = 60_000
 await atNode<LoneOptions>(async ({ address, count, skip }, { client, transport }, { ballots, uuid }) => {
   const [taker] = await reachTakers(transport, [address], TELLING)
   const passages: Passage[] = []
-  for (const ballot of ballots.slice(skip, skip + count)) {
+  for (const ballot of arrayOf(ballots.slice(skip, skip + count))) {
     await wait(PAUSE_MS.least + Math.random() * (PAUSE_MS.most - PAUSE_MS.least))
     passages.push(await castOne(client, taker!, ballot, uuid))
   }

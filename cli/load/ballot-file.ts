@@ -17,9 +17,20 @@ export interface Purpose {
   readonly electionHash: Uint8Array
 }
 
+/** An array of ballots, or a list that makes each one when it is asked for. */
+export interface BallotList {
+  readonly length: number
+  at(index: number): OfferedTransaction | undefined
+  slice(from: number, to?: number): BallotList
+}
+
+export function arrayOf(list: BallotList): readonly OfferedTransaction[] {
+  return Array.from({ length: list.length }, (_, index) => list.at(index)!)
+}
+
 export interface PreparedBallots extends Purpose {
   /** Encoded transactions with their accelerators, as views of the file's bytes. */
-  readonly ballots: readonly OfferedTransaction[]
+  readonly ballots: BallotList
 }
 
 const MAGIC = utf8('psephos ballots 1\n')
@@ -48,7 +59,7 @@ export function decodeBallotFile(bytes: Uint8Array): Result<PreparedBallots, Ref
   const { purpose, count } = header
   if (count > MAX_PREPARED_BALLOTS) return malformed(`${count} ballots, at most ${MAX_PREPARED_BALLOTS}`)
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  const ballots: OfferedTransaction[] = []
+  const starts = new Float64Array(count)
   let at = header.length
   for (let i = 0; i < count; i++) {
     const hasLengths = at + LENGTHS_BYTES <= bytes.length
@@ -61,11 +72,27 @@ export function decodeBallotFile(bytes: Uint8Array): Result<PreparedBallots, Ref
     const ballot = bytes.subarray(middle - length, middle)
     const problem = problemOf(ballot, purpose)
     if (problem !== undefined) return malformed(`ballot ${i + 1} of ${count}: ${problem}`)
-    ballots.push({ bytes: ballot, ...(beside > 0 && { accelerator: bytes.subarray(middle, end) }) })
+    starts[i] = at
     at = end
   }
   if (at !== bytes.length) return malformed(`${bytes.length - at} bytes after the last ballot`)
-  return ok({ ...purpose, ballots })
+  return ok({ ...purpose, ballots: listIn(bytes, view, starts) })
+}
+
+/** The ballots whose lengths begin at `starts`. Objects for all of them would make collecting garbage a third of a load's work. */
+function listIn(bytes: Uint8Array, view: DataView, starts: Float64Array): BallotList {
+  return {
+    length: starts.length,
+    slice: (from, to) => listIn(bytes, view, starts.subarray(from, to)),
+    at: (index) => {
+      const at = starts.at(index)
+      if (at === undefined) return undefined
+      const middle = at + LENGTHS_BYTES + view.getUint32(at, true)
+      const end = middle + view.getUint32(at + 4, true)
+      const ballot = bytes.subarray(at + LENGTHS_BYTES, middle)
+      return end === middle ? { bytes: ballot } : { bytes: ballot, accelerator: bytes.subarray(middle, end) }
+    },
+  }
 }
 
 function problemOf(bytes: Uint8Array, { uuid, electionHash }: Purpose): string | undefined {

@@ -5,7 +5,9 @@
  */
 import { assert, sha256Hex } from '../../base/index.ts'
 import type { FinalisedBlock } from '../../client/index.ts'
-import type { OfferedTransaction, SubmitOutcome } from '../../network/index.ts'
+import type { SubmitOutcome } from '../../network/index.ts'
+import type { BallotList } from './ballot-file.ts'
+
 export interface NoticedBlock {
   readonly height: number
   /** By its proposer's clock. */
@@ -55,11 +57,11 @@ export interface Book {
   window(from: number, to: number): WindowFigures
 }
 
-export function createBook(ballots: readonly OfferedTransaction[], schedule: Schedule): Book {
+export function createBook(ballots: BallotList, schedule: Schedule): Book {
   const { total } = schedule
   assert(ballots.length >= total, 'there are as many ballots as are due')
+  /** The ballots that were submitted and are not final yet. */
   const byHash = new Map<string, number>()
-  for (let i = 0; i < total; i++) byHash.set(hashOf(ballots[i]!.bytes), i)
   const [handedInAt, acceptedAt, finalAt] = [never(total), never(total), never(total)]
   const isRefused = new Uint8Array(total)
   const isUnsure = new Uint8Array(total)
@@ -71,7 +73,9 @@ export function createBook(ballots: readonly OfferedTransaction[], schedule: Sch
   const isFinal = (i: number): boolean => !Number.isNaN(finalAt[i]!)
   return {
     handedIn: (i, at) => {
-      if (Number.isNaN(handedInAt[i]!)) handedInAt[i] = at
+      if (!Number.isNaN(handedInAt[i]!)) return
+      handedInAt[i] = at
+      byHash.set(sha256Hex(ballots.at(i)!.bytes), i)
     },
     answered: (i, { code }, at) => {
       // "Known" counts as accepted if the peer may have the ballot from an earlier request of this load.
@@ -91,8 +95,10 @@ export function createBook(ballots: readonly OfferedTransaction[], schedule: Sch
     noticed: ({ height, time, transactions }, at) => {
       let count = 0
       for (const bytes of transactions) {
-        const i = byHash.get(hashOf(bytes))
-        if (i === undefined || isFinal(i)) continue
+        const hash = sha256Hex(bytes)
+        const i = byHash.get(hash)
+        if (i === undefined) continue
+        byHash.delete(hash)
         count++
         finalAt[i] = at
         if (isRefused[i] === 1) refusedInVain--
@@ -144,10 +150,6 @@ export function createBook(ballots: readonly OfferedTransaction[], schedule: Sch
 
 function never(count: number): Float64Array {
   return new Float64Array(count).fill(Number.NaN)
-}
-
-function hashOf(bytes: Uint8Array): string {
-  return sha256Hex(bytes)
 }
 
 /** Times are in milliseconds of the load's clock. */

@@ -1,7 +1,6 @@
 /** `psephos load run UUID`: casts prepared ballots at a fixed rate and reports what happened to them. */
 import { equalBytes, toHex } from '../../base/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
-import type { OfferedTransaction } from '../../network/index.ts'
 import { type Clock, systemClock } from '../../node/clock.ts'
 import { hashNatively } from '../../node/native-hasher.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
@@ -11,7 +10,7 @@ import { type NetworkOptions, networkOf, withClient } from '../../office/network
 import { pairs, table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { PREPARED_BYTES_MAX } from '../limits.ts'
-import { decodeBallotFile, type Purpose } from './ballot-file.ts'
+import { decodeBallotFile, type PreparedBallots, type Purpose } from './ballot-file.ts'
 import type { Percentiles } from './book.ts'
 import { reachTakers } from './offer.ts'
 import { purposeOf } from './prepare.ts'
@@ -56,10 +55,7 @@ export async function runLoadRun(uuid: string, options: LoadRunOptions, context:
   report(uuid, options, outcome, context)
 }
 
-async function readBallots(
-  uuid: string,
-  options: LoadRunOptions,
-): Promise<Purpose & { readonly ballots: readonly OfferedTransaction[] }> {
+async function readBallots(uuid: string, options: LoadRunOptions): Promise<PreparedBallots> {
   const { ballots: path, skip, rate } = options
   const read = ofFile(path, decodeBallotFile(await readInput(path, PREPARED_BYTES_MAX)))
   const { ballots, ...purpose } = read

@@ -16,6 +16,7 @@ import {
   LOAD_REST_MAX_MS,
   LOAD_REST_MS,
 } from '../limits.ts'
+import type { BallotList } from './ballot-file.ts'
 import type { Book, Schedule } from './book.ts'
 
 export interface Taker {
@@ -35,7 +36,7 @@ export interface Share {
 }
 
 export interface OfferOptions {
-  readonly ballots: readonly OfferedTransaction[]
+  readonly ballots: BallotList
   readonly schedule: Schedule
   readonly takers: readonly Taker[]
   readonly book: Book
@@ -78,7 +79,7 @@ export async function offer(
     desk.underWay++
     for (const ballot of batch) book.handedIn(ballot, clock.now())
     try {
-      const outcomes = await taker.submit(batch.map((ballot) => ballots[ballot]!))
+      const outcomes = await taker.submit(batch.map((ballot) => ballots.at(ballot)!))
       const at = clock.now()
       for (const [i, outcome] of outcomes.entries()) {
         const reception = book.answered(batch[i]!, outcome, at)
@@ -143,11 +144,11 @@ class Waiting {
     this.#ballots.push(ballot)
   }
 
-  take(ballots: readonly OfferedTransaction[]): readonly number[] {
+  take(ballots: BallotList): readonly number[] {
     const batch: number[] = []
     for (let bytes = 0; this.length > 0 && batch.length < LOAD_BATCH_BALLOTS; ) {
       const ballot = this.#ballots[this.#from]!
-      const { bytes: encoded, accelerator } = ballots[ballot]!
+      const { bytes: encoded, accelerator } = ballots.at(ballot)!
       bytes += encoded.length + (accelerator?.length ?? 0)
       if (batch.length > 0 && bytes > LOAD_BATCH_BYTES) break
       batch.push(ballot)

@@ -1,14 +1,14 @@
 /** Runs one load: submits ballots when they are due, follows the chain meanwhile, and returns the figures. */
 import type { Client } from '../../client/index.ts'
-import type { OfferedTransaction } from '../../network/index.ts'
 import { type Clock, sleep } from '../../node/clock.ts'
 import { LOAD_LOOK_MS, LOAD_PROGRESS_MS } from '../limits.ts'
+import type { BallotList } from './ballot-file.ts'
 import { type Book, createBook, evenly, type Fates, type WindowFigures } from './book.ts'
 import { follow } from './follow.ts'
 import { offer, type Share, type Taker } from './offer.ts'
 
 export interface Load {
-  readonly ballots: readonly OfferedTransaction[]
+  readonly ballots: BallotList
   /** Ballots per second. */
   readonly rate: number
   /** The length of the warm-up in seconds; the measured window follows it and lasts `seconds`. */

@@ -9,7 +9,7 @@ import { assert, equalBytes } from '../../base/index.ts'
 import type { Daemons } from '../../bench/daemons.ts'
 import { offer } from '../../bench/made-network.ts'
 import { progress } from '../../bench/report.ts'
-import { decodeBallotFile, encodeBallotFile } from '../../cli/load/ballot-file.ts'
+import { arrayOf, decodeBallotFile, encodeBallotFile } from '../../cli/load/ballot-file.ts'
 import { choiceElectionOf } from '../../ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import { systemRandom } from '../../node/index.ts'
@@ -51,7 +51,8 @@ export async function ballotsOf(
     folder === undefined
       ? undefined
       : decodeBallotFile(new Uint8Array(await readFile(fileOf(folder, uuid)).catch(() => Buffer.of())))
-  if (kept?.ok === true && equalBytes(kept.value.electionHash, electionHash)) return kept.value.ballots
+  if (kept?.ok === true && equalBytes(kept.value.electionHash, electionHash))
+    return arrayOf(kept.value.ballots)
   const make = quickBallots(election, systemRandom)
   const batches: (readonly OfferedTransaction[])[] = []
   let toldAt = performance.now()

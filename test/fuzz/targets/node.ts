@@ -2,7 +2,7 @@
 
 import { concatAll, toHex, utf8 } from '../../../base/index.ts'
 import { readDemoElection } from '../../../cli/demo/questions.ts'
-import { decodeBallotFile, encodeBallotFile, type Purpose } from '../../../cli/load/ballot-file.ts'
+import { arrayOf, decodeBallotFile, encodeBallotFile, type Purpose } from '../../../cli/load/ballot-file.ts'
 import { readReport } from '../../../cli/operating/report.ts'
 import { reportText } from '../../../cli/operating/report-text.ts'
 import { parseAnswers } from '../../../cli/voting/vote.ts'
@@ -85,7 +85,7 @@ export async function preparedBallots(): Promise<Target> {
     take: async (input) => {
       const read = decodeBallotFile(input)
       if (!read.ok) return { isTaken: false, why: read.error.detail }
-      return { isTaken: true, again: await ballotFile(read.value, read.value.ballots) }
+      return { isTaken: true, again: await ballotFile(read.value, arrayOf(read.value.ballots)) }
     },
   }
 }

@@ -3,7 +3,12 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { concat, concatAll, toHex, unwrap } from '../../../../base/index.ts'
 import { BALLOTS_PER_ORDER, MAX_PREPARED_BALLOTS } from '../../../../cli/limits.ts'
-import { decodeBallotFile, encodeBallotFile, type Purpose } from '../../../../cli/load/ballot-file.ts'
+import {
+  arrayOf,
+  decodeBallotFile,
+  encodeBallotFile,
+  type Purpose,
+} from '../../../../cli/load/ballot-file.ts'
 import { makeBallots } from '../../../../cli/load/ballot-makers.ts'
 import {
   accelerateBallot,
@@ -54,11 +59,13 @@ describe('a file of prepared ballots', () => {
   it('holds the ballots, and for which network and election they are', async () => {
     const { ballots, ...purpose } = unwrap(decodeBallotFile(await fileOf(BALLOTS)))
     assert.deepEqual(
-      ballots.map((one) => toHex(encodeTransactionBatch([one]))),
+      arrayOf(ballots).map((one) => toHex(encodeTransactionBatch([one]))),
       BALLOTS.map((one) => toHex(encodeTransactionBatch([one]))),
     )
     assert.deepEqual(purpose, PURPOSE)
-    assert.deepEqual(unwrap(decodeBallotFile(await fileOf([]))).ballots, [])
+    assert.deepEqual(arrayOf(ballots.slice(1, 2)), [ballots.at(1)])
+    assert.equal(ballots.at(BALLOTS.length), undefined)
+    assert.equal(unwrap(decodeBallotFile(await fileOf([]))).ballots.length, 0)
   })
 
   it('is refused where it is cut off, goes on after its end, or is another file', async () => {

@@ -12,6 +12,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { ballotsNeeded, type LoadOutcome } from '../cli/load/run.ts'
+import { spareProcessors } from '../cli/load/sparing.ts'
 import { freePorts } from '../cli/ports.ts'
 import { cast, costsOf, withDaemons } from './daemons.ts'
 import { withKeptNetwork } from './kept-network.ts'
@@ -28,6 +29,7 @@ const READY_TRIES = 60
 
 /** Prints `network-vs-etcd.*`. */
 export async function run(report: Report, { rate, seconds }: Options): Promise<void> {
+  await spareProcessors()
   const warming = { rate: Math.ceil(WARM_UP_RATE * rate), seconds: WARM_UP_S, warmUp: 0 }
   const first = ballotsNeeded(warming)
   await withKeptNetwork(

@@ -58,17 +58,15 @@ export interface WeightedBallot {
 export function addBallots(tally: EncryptedTally, ballots: readonly WeightedBallot[]): EncryptedTally {
   if (ballots.length === 0 || tally.ciphertexts.flat().length === 0) return tally
   const counts = tally.ciphertexts.map((sums) => sums.length)
-  const rows = ballots.map(({ ballot, weight, accelerator }): WeightedPoints => {
-    if (!isEncoded(ballot)) return { points: choicePoints(ballot, counts), weight, eighths: undefined }
-    return {
-      points: ballot.choicePoints(),
-      weight,
-      eighths: accelerator && ballot.choiceEighths(accelerator),
-    }
-  })
+  const rows = ballots.map((ballot) => rowOf(ballot, counts))
   const sums = arithmetic().addWeighted(tallyPoints(tally), rows)
   assert(sums !== undefined, 'the points of a verified ballot are on the curve')
   return tallyOf(tally, sums)
+}
+
+function rowOf({ ballot, weight, accelerator }: WeightedBallot, counts: readonly number[]): WeightedPoints {
+  if (!isEncoded(ballot)) return { points: choicePoints(ballot, counts), weight, eighths: undefined }
+  return { points: ballot.choicePoints(), weight, eighths: accelerator && ballot.choiceEighths(accelerator) }
 }
 
 export function tallyPoints({ ciphertexts }: EncryptedTally): readonly Point[] {

@@ -77,5 +77,9 @@ function ordered(candidates: readonly Decoded[]): readonly Decoded[] {
     const list = transaction.kind === 'ballot' ? ballots : others
     list.push(candidate)
   }
-  return [...others, ...ballots.sort((a, b) => compareBytes(a.hash, b.hash))]
+  return [...others, ...ballots.sort(byId)]
+}
+
+function byId(a: Decoded, b: Decoded): number {
+  return compareBytes(a.hash, b.hash)
 }

@@ -26,6 +26,25 @@ export function messageId(topic: string, payload: Uint8Array): Uint8Array {
   return fromHex(sha256HexOf([utf8(`${topic}\0`), payload]))!
 }
 
+/** The ids of large messages, which are needed again for each peer that they may be forwarded to. */
+const knownIds = new WeakMap<Uint8Array, { readonly topic: string; readonly id: Uint8Array }>()
+
+function rememberedId(topic: string, payload: Uint8Array): Uint8Array {
+  const known = knownIds.get(payload)
+  if (known?.topic === topic) return known.id
+  const id = messageId(topic, payload)
+  if (payload.length >= limits.ANNOUNCED_BYTES) knownIds.set(payload, { topic, id })
+  return id
+}
+
+/** A received message is a view into a buffer of the connection. It is copied unless it nearly fills that buffer, because it would keep all of it in memory. */
+function ownBytes(message: Uint8Array): Uint8Array {
+  const { buffer, byteOffset, length } = message
+  return buffer.byteLength > 1.25 * length
+    ? new Uint8Array(message)
+    : new Uint8Array(buffer, byteOffset, length)
+}
+
 const TOPICS: readonly Topic[] = ['transactions', 'consensus', 'blocks']
 const RESULTS: Readonly<Record<Verdict, TopicValidatorResult>> = {
   accept: TopicValidatorResult.Accept,
@@ -78,7 +97,7 @@ function gossipOptions(
   const topics = TOPICS.map((topic) => topicName(networkId, topic))
   return {
     globalSignaturePolicy: 'StrictNoSign',
-    msgIdFn: (message) => messageId(message.topic, message.data),
+    msgIdFn: ({ topic, data }) => rememberedId(topic, data),
     allowedTopics: topics,
     asyncValidation: true,
     fallbackToFloodsub: false,
@@ -197,8 +216,7 @@ export function createGossip(
     const queue = topic && queues.get(topic)
     if (topic === undefined || queue === undefined) return
     const from = propagationSource.toString()
-    // Copies the message, because it is a view into the connection's buffer and would keep all of that in memory.
-    queue.judge(from, new Uint8Array(msg.data)).then((verdict) => {
+    queue.judge(from, ownBytes(msg.data)).then((verdict) => {
       if (!isStarted) return
       const isBatch = topic === 'transactions' && msg.data.length >= limits.ANNOUNCED_BYTES
       if (isBatch && verdict === 'accept') forwardLater(msgId, from)

@@ -6,7 +6,6 @@
 import { assert } from '../../base/index.ts'
 import type { BatchPlan, ProvenTexts, TextRecord } from '../batch.ts'
 import { POINT_BYTES, type Point } from '../group.ts'
-import { sha256 } from '../hash.ts'
 import { batchProgram } from './batch-program.ts'
 import { sumsOf } from './ciphertexts.ts'
 import { exactPlan } from './exact-plan.ts'
@@ -73,12 +72,17 @@ export function hashText(memory: KernelMemory, plan: BatchPlan, record: Uint8Arr
   const { bytes, messageBytes, inText } = batchProgram(plan)
   const program = memory.put(bytes)
   const at = memory.put(record)
-  const hashes = memory.reserve(messages.length * HASH_BYTES)
+  const hashes = memory.reserve(Math.max(1, messages.length) * HASH_BYTES)
   const text = memory.reserve(messageBytes)
-  const hashOf = (message: number): Uint8Array =>
-    sha256(memory.view(text, memory.functions.writeMessage(program, message, at, 0, hashes, text)))
-  for (const message of inText) memory.write(hashes + message * HASH_BYTES, hashOf(message))
-  return hashOf(messages.length)
+  const { functions } = memory
+  for (const message of inText)
+    memory.hash(
+      hashes + message * HASH_BYTES,
+      text,
+      functions.writeMessage(program, message, at, 0, hashes, text),
+    )
+  memory.hash(hashes, text, functions.writeMessage(program, messages.length, at, 0, hashes, text))
+  return memory.read(hashes, HASH_BYTES)
 }
 
 /** See `Arithmetic.readTexts`. The caller must have released the kernel's memory. */

@@ -75,6 +75,8 @@ export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAsse
   countedSquarings(): number
   /** Only the wide kernel has this: a list of `Combination`s (`wide/wide.h`), and their number. */
   combine?(list: number, count: number): void
+  /** Only the wide kernel has this, and only if Node.js offers its OpenSSL to addons. */
+  sha256?(to: number, from: number, bytes: number): void
 }
 
 /** A build in WebAssembly, or the wide kernel, which works in the memory of the fused build and replaces some of its functions. */
@@ -190,7 +192,8 @@ export class KernelMemory {
   }
 
   hash(to: number, from: number, bytes: number): void {
-    writeSha256(this.#bytes, to, this.view(from, bytes))
+    if (this.functions.sha256 === undefined) writeSha256(this.#bytes, to, this.view(from, bytes))
+    else this.functions.sha256(to, from, bytes)
   }
 
   read(at: number, bytes: number): Uint8Array {

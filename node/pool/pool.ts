@@ -173,19 +173,14 @@ export class Pool {
     const arriving: Arriving[] = []
     // Ballots from other nodes take priority over those from clients. Otherwise proposals would name many transactions that other nodes do not have yet.
     const limit = isOurs && from !== undefined ? this.#limits.maxSubmitted : MAX_VERIFIER_JOBS
-    const received = all.map((offered) => this.#receive(offered, isOurs, arriving, limit))
+    // A loop, because V8 drops the optimised code of a callback at each full collection, and this one would contain all checks.
+    const received: Received[] = []
+    for (const offered of all) received.push(this.#receive(offered, isOurs, arriving, limit))
     // One promise for all that are verified together, because promises for each ballot would take longer than these steps.
     for (const { entries, done } of verifyEntries(arriving, this.#dependencies)) {
       const settled = done
-        .then((results) => {
-          const valid = entries.filter((_, i) => results[i]!.fault === undefined)
-          if (areSparse(valid.map(({ entry }) => entry)))
-            for (const one of valid) one.entry = detached(one.entry, this.#electionBy)
-          for (const [i, one] of entries.entries()) one.outcome = this.#settle(one, results[i]!, from)
-        })
-        .finally(() => {
-          for (const one of entries) this.#leave(one)
-        })
+        .then((results) => this.#settleAll(entries, results, from))
+        .finally(() => this.#leave(entries))
       for (const one of entries) one.settled = settled
     }
     return outcomesOf(received)
@@ -250,6 +245,13 @@ export class Pool {
     return hasRoom
   }
 
+  #settleAll(entries: readonly Arriving[], results: readonly Verification[], from: string | undefined): void {
+    const valid = entries.filter((_, i) => results[i]!.fault === undefined)
+    if (areSparse(valid.map(({ entry }) => entry)))
+      for (const one of valid) one.entry = detached(one.entry, this.#electionBy)
+    for (const [i, one] of entries.entries()) one.outcome = this.#settle(one, results[i]!, from)
+  }
+
   #settle(
     { entry, state }: Arriving,
     { fault, accelerator, made }: Verification,
@@ -265,11 +267,13 @@ export class Pool {
     return { ...outcome, hasWrongAccelerator: true }
   }
 
-  #leave({ entry }: Arriving): void {
-    this.#arriving.delete(entry.id)
-    this.#arrivingBytes -= entry.bytes.length
-    this.#elections.countArriving(entry, -1)
-    if (!this.#entries.has(entry.id)) this.#count(entry, -1)
+  #leave(entries: readonly Arriving[]): void {
+    for (const { entry } of entries) {
+      this.#arriving.delete(entry.id)
+      this.#arrivingBytes -= entry.bytes.length
+      this.#elections.countArriving(entry, -1)
+      if (!this.#entries.has(entry.id)) this.#count(entry, -1)
+    }
   }
 
   /** The ledger's reason to refuse a transaction at this head. A ballot that is already on the board is `known`, not an error. */

@@ -72,13 +72,14 @@ async function verifyBallots(
   { chain, verifier }: VerificationDependencies,
 ): Promise<readonly Verification[]> {
   const state = chain.state()
-  const jobs = entries.map((entry): BallotJob => {
+  const jobs: BallotJob[] = []
+  for (const entry of entries) {
     assert(entry.transaction.kind === 'ballot', 'these are ballots')
     const election = beleniosElection(state, entry.transaction.ballot.uuid)
     assert(election !== undefined, 'the pool has checked that the election is open')
     // The first node to gossip a ballot adds an accelerator, so that the others can verify it faster.
-    return ballotJob(election, entry, entry.accelerator, entry.isOurs)
-  })
+    jobs.push(ballotJob(election, entry, entry.accelerator, entry.isOurs))
+  }
   const outcomes = await verifier.verify(jobs, 'normal')
   if (outcomes === 'busy') return entries.map(() => BUSY)
   return outcomes.map((outcome, index) => {

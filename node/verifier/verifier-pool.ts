@@ -39,13 +39,28 @@ export interface VerifierPoolOptions {
 
 type Verdict = BallotOutcome | 'busy'
 
-/** A ballot that waits or is being verified, with the callbacks for its result. */
+/** A call of `verify` that waits for results. */
+interface Call {
+  readonly given: BallotOutcome[]
+  missing: number
+  isBusy: boolean
+  readonly resolve: (outcomes: readonly BallotOutcome[] | 'busy') => void
+}
+
+/** The place of a ballot in a call, and in the calls that asked for it earlier. */
+interface Asker {
+  readonly call: Call
+  readonly index: number
+  readonly earlier: Asker | undefined
+}
+
+/** A ballot that waits or is being verified. */
 interface Item {
   readonly job: BallotJob
   urgency: Urgency
   isUnderWay: boolean
   tries: number
-  readonly done: ((verdict: Verdict) => void)[]
+  asker: Asker
   /** When it was first requested, by the monotonic clock. */
   readonly since: number
 }
@@ -96,23 +111,11 @@ class VerifierPool implements BallotVerifier {
     const isFull = urgency !== 'urgent' && this.#queues[urgency].length + jobs.length > this.#maxJobs
     if (isFull) this.#meter.turnedAway(jobs.length)
     if (this.#isStopped || isFull) return Promise.resolve('busy')
-    return new Promise((resolve) => {
-      const given: BallotOutcome[] = []
-      let missing = jobs.length
-      let isBusy = false
-      const since = performance.now()
-      // One promise for the whole call, because a promise for each ballot would cost several objects.
-      for (const [index, job] of jobs.entries()) {
-        this.#enqueue(job, urgency, since, (verdict) => {
-          if (verdict === 'busy') isBusy = true
-          else given[index] = verdict
-          missing--
-          if (missing === 0) resolve(isBusy ? 'busy' : given)
-        })
-      }
-      if (missing === 0) resolve(given)
-      this.#dispatch()
-    })
+    if (jobs.length === 0) return Promise.resolve([])
+    // One promise for the whole call, because a promise for each ballot would cost several objects.
+    return new Promise((resolve) =>
+      this.#enqueueAll(jobs, urgency, { given: [], missing: jobs.length, isBusy: false, resolve }),
+    )
   }
 
   pending(): number {
@@ -132,7 +135,7 @@ class VerifierPool implements BallotVerifier {
     const items = [...this.#items.values()]
     for (const queue of Object.values(this.#queues)) queue.length = 0
     this.#items.clear()
-    for (const { done } of items) for (const tell of done) tell('busy')
+    for (const item of items) answer(item, 'busy')
     this.#tellWaiting()
   }
 
@@ -147,15 +150,22 @@ class VerifierPool implements BallotVerifier {
     for (const tell of waiting) tell()
   }
 
-  #enqueue(job: BallotJob, urgency: Urgency, since: number, done: (verdict: Verdict) => void): void {
+  #enqueueAll(jobs: readonly BallotJob[], urgency: Urgency, call: Call): void {
+    const since = performance.now()
+    for (const [index, job] of jobs.entries()) this.#enqueue(job, urgency, since, call, index)
+    this.#dispatch()
+  }
+
+  #enqueue(job: BallotJob, urgency: Urgency, since: number, call: Call, index: number): void {
     const known = this.#items.get(job.id)
+    const asker: Asker = { call, index, earlier: known?.asker }
     if (known === undefined) {
-      const item: Item = { job, urgency, isUnderWay: false, tries: 0, done: [done], since }
+      const item: Item = { job, urgency, isUnderWay: false, tries: 0, asker, since }
       this.#items.set(job.id, item)
       this.#queues[urgency].push(item)
       return
     }
-    known.done.push(done)
+    known.asker = asker
     if (URGENCIES.indexOf(urgency) >= URGENCIES.indexOf(known.urgency)) return
     if (!known.isUnderWay) {
       const queue = this.#queues[known.urgency]
@@ -234,10 +244,9 @@ class VerifierPool implements BallotVerifier {
     const [waitedMs, tookMs] = [thread.since - since, now - thread.since]
     this.#meter.verified({ ballots: items.length, urgency, waitedMs, tookMs })
     thread.since = now
-    for (const [index, { job, done }] of items.entries()) {
-      this.#items.delete(job.id)
-      const outcome = outcomeOf(faults[index] ?? null, accelerators[index] ?? 'none', made[index] ?? null)
-      for (const tell of done) tell(outcome)
+    for (const [index, item] of items.entries()) {
+      this.#items.delete(item.job.id)
+      answer(item, outcomeOf(faults[index] ?? null, accelerators[index] ?? 'none', made[index] ?? null))
     }
     this.#dispatch()
     this.#tellWaiting()
@@ -269,9 +278,20 @@ class VerifierPool implements BallotVerifier {
         continue
       }
       this.#items.delete(item.job.id)
-      for (const tell of item.done) tell('busy')
+      answer(item, 'busy')
     }
     this.#queues[urgency].unshift(...again)
+  }
+}
+
+/** Gives a ballot's result to all calls that asked for it. */
+function answer(item: Item, verdict: Verdict): void {
+  for (let asker: Asker | undefined = item.asker; asker !== undefined; asker = asker.earlier) {
+    const { call, index } = asker
+    if (verdict === 'busy') call.isBusy = true
+    else call.given[index] = verdict
+    call.missing--
+    if (call.missing === 0) call.resolve(call.isBusy ? 'busy' : call.given)
   }
 }
 

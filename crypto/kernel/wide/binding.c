@@ -4,6 +4,8 @@
  *
  * This file is compiled without vector instructions, so it runs on every processor. If the processor lacks them, the addon exports nothing.
  */
+#define _GNU_SOURCE
+#include <dlfcn.h>
 #include <node_api.h>
 #include <stdlib.h>
 #include <string.h>
@@ -85,6 +87,29 @@ static void combine(Call *call, const uint32_t *n) {
   free(list);
 }
 
+/** The SHA-256 of the OpenSSL inside Node.js. Its context has 112 bytes. */
+static struct {
+  int (*init)(void *context);
+  int (*update)(void *context, const void *bytes, size_t length);
+  int (*final)(uint8_t *digest, void *context);
+} openssl;
+
+/** Runs once, when the library is loaded. */
+__attribute__((constructor)) static void find_openssl(void) {
+  openssl.init = dlsym(RTLD_DEFAULT, "SHA256_Init");
+  openssl.update = dlsym(RTLD_DEFAULT, "SHA256_Update");
+  openssl.final = dlsym(RTLD_DEFAULT, "SHA256_Final");
+}
+
+/** Node.js' own function for this takes longer to begin and to end than a ballot's messages take to hash. */
+static void sha256(Call *call, const uint32_t *n) {
+  uint8_t *digest = inside(call, n[0], 1, 32);
+  uint8_t *bytes = inside(call, n[1], 1, n[2]);
+  uint64_t context[32];
+  if (call->fault) return;
+  if (!openssl.init(context) || !openssl.update(context, bytes, n[2]) || !openssl.final(digest, context)) call->fault = "OpenSSL hashes bytes";
+}
+
 typedef struct {
   const char *name;
   size_t numbers;
@@ -98,6 +123,7 @@ static const Function FUNCTIONS[] = {
   {"checkSubgroup", 3, check_subgroup},
   {"sumOfMultiples", 6, sum_of_multiples},
   {"combine", 2, combine},
+  {"sha256", 3, sha256},
 };
 
 static napi_value run(napi_env env, napi_callback_info info) {
@@ -131,6 +157,7 @@ NAPI_MODULE_INIT() {
   if (!is_supported()) return exports;
   for (size_t i = 0; i < sizeof FUNCTIONS / sizeof *FUNCTIONS; i++) {
     const Function *function = &FUNCTIONS[i];
+    if (function->run == sha256 && !(openssl.init && openssl.update && openssl.final)) continue;
     napi_value value;
     if (napi_create_function(env, function->name, NAPI_AUTO_LENGTH, run, (void *)function, &value) != napi_ok) return NULL;
     if (napi_set_named_property(env, exports, function->name, value) != napi_ok) return NULL;

@@ -17,7 +17,7 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   },
   'network-vs-etcd': {
     what: 'ballots that four daemons finalise a second, beside writes that etcd commits',
-    options: { rate: 3050, seconds: 60 },
+    options: { rate: 3100, seconds: 60 },
     load: () => import('./network-vs-etcd.ts'),
   },
   'catch-up': {

@@ -2,8 +2,9 @@
  * Four daemons that finalise ballots, beside three members of etcd that commit small writes: both on this machine, one after the other, and both write to the
  * disk before they answer. etcd replicates what it is given; the daemons also verify each ballot, and need no trust in each other.
  *
- * etcd's own measurement makes the load (`etcdctl check perf --load=l`: 60 s, at most 8,000 writes a second). Ballots are due at a fixed rate (`--rate`)
- * for `--seconds`, like in `network`, after a warm-up at a lower rate. Each ballot has randomness of its own (`kept-network.ts`). Needs Debian's packages etcd-server and etcd-client.
+ * First, ballots are due at a fixed rate (`--rate`) for `--seconds`, like in `network`, after a warm-up at a lower rate. Then etcd's own measurement finds
+ * its limit (`etcdctl check perf --load=l`: 60 s, at most 8,000 writes a second). Last, new daemons are offered more than etcd has committed, to find theirs.
+ * Each ballot has randomness of its own (`kept-network.ts`). Needs Debian's packages etcd-server and etcd-client.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -20,49 +21,80 @@ import { type Options, progress, type Report } from './report.ts'
 
 const execute = promisify(execFile)
 const MEMBERS = 3
+const MISSING = 'etcd is missing: apt-get install etcd-server etcd-client'
 /** Seconds in which V8 compiles the daemons' code, and the share of the rate meanwhile. */
 const WARM_UP_S = 25
 const WARM_UP_RATE: number = 2 / 3
 /** Seconds at the whole rate before the measurement, until blocks have their size. */
 const LEAD_S = 3
 const READY_TRIES = 60
+/** How much more than etcd's rate the daemons are offered to find their limit. */
+const BEYOND_ETCD = 1.15
+
+type Due = Pick<Options, 'rate' | 'seconds'>
 
 /** Prints `network-vs-etcd.*`. */
 export async function run(report: Report, { rate, seconds }: Options): Promise<void> {
+  await execute('etcdctl', ['version'], ENVIRONMENT).catch(() => Promise.reject(new Error(MISSING)))
   await spareProcessors()
-  const warming = { rate: Math.ceil(WARM_UP_RATE * rate), seconds: WARM_UP_S, warmUp: 0 }
-  const first = ballotsNeeded(warming)
-  await withKeptNetwork(
-    first + ballotsNeeded({ rate, seconds, warmUp: LEAD_S }),
-    async (network, ballots) => {
-      const writes = await withEtcd(writesPerSecond)
-      await withDaemons(network, async (daemons) => {
-        progress(
-          `${warming.rate} ballots a second for ${WARM_UP_S} s, then ${rate} for ${LEAD_S} + ${seconds} s`,
-        )
-        const warmed = await cast(daemons, { ...warming, ballots })
-        const load = { ballots: ballots.slice(first), rate, seconds, warmUp: LEAD_S }
-        let outcome: LoadOutcome | undefined
-        const { cpuMs } = await costsOf([...daemons.pids, process.pid], async () => {
-          outcome = await cast(daemons, load)
-        })
-        const { window, fates } = outcome!
-        report('network-vs-etcd.rate', window.finalisedPerSecond, 'a second', {
-          against: ["etcd's writes", writes],
-          note: `${window.finalisedPerSecond.toFixed(0)} of ${rate} that were due each second`,
-        })
-        report('network-vs-etcd.p95', window.fromDue.p95 ?? Number.NaN, 'ms', {
-          note: 'from when a ballot was due until a certified block with it was read',
-        })
-        const missing = [warmed.fates, fates].reduce((sum, one) => sum + one.offered - one.finalised, 0)
-        report('network-vs-etcd.lost', missing, 'ballots', { note: `of ${first + fates.offered}` })
-        const each = cpuMs.map((ms) => ms / fates.offered)
-        const client = each.pop()!
-        report('network-vs-etcd.cpu', each.reduce((sum, ms) => sum + ms) / each.length, 'ms', {
-          note: `of a core, a ballot and daemon; the client took ${client.toFixed(3)} ms a ballot`,
-        })
+  const warming = { rate: Math.ceil(WARM_UP_RATE * rate), seconds: WARM_UP_S }
+  const measured = ballotsNeeded({ rate, seconds, warmUp: LEAD_S })
+  const steady = await castOnNewDaemons(warming, { rate, seconds })
+  const { finalisedPerSecond, fromDue } = steady.window
+  report('network-vs-etcd.rate', finalisedPerSecond, 'a second', { against: ['those that were due', rate] })
+  report('network-vs-etcd.p95', fromDue.p95 ?? Number.NaN, 'ms', {
+    note: 'from when a ballot was due until a certified block with it was read',
+  })
+  report('network-vs-etcd.cpu', steady.daemonMs, 'ms', {
+    note: `of a core, a ballot and daemon; the client took ${steady.clientMs.toFixed(3)} ms a ballot`,
+  })
+  const writes = await withEtcd(writesPerSecond)
+  const faster = Math.max(rate, Math.ceil(BEYOND_ETCD * writes))
+  // The same ballots are due in less time.
+  const due = { rate: faster, seconds: Math.max(1, Math.floor(measured / faster) - LEAD_S) }
+  const most = await castOnNewDaemons(warming, due)
+  report('network-vs-etcd.most', most.window.finalisedPerSecond, 'a second', {
+    against: ["etcd's writes", writes],
+    note: `of ${due.rate} that were due for ${due.seconds} s; p95 ${most.window.fromDue.p95?.toFixed(0)} ms`,
+  })
+  report('network-vs-etcd.lost', steady.missing + most.missing, 'ballots', {
+    note: `of ${steady.offered + most.offered}`,
+  })
+}
+
+/** The figures of one load. The times are for one ballot, and the counts include the warm-up. */
+interface Figures extends Pick<LoadOutcome, 'window'> {
+  readonly daemonMs: number
+  readonly clientMs: number
+  readonly offered: number
+  readonly missing: number
+}
+
+function castOnNewDaemons(warming: Due, due: Due): Promise<Figures> {
+  const first = ballotsNeeded({ ...warming, warmUp: 0 })
+  return withKeptNetwork(first + ballotsNeeded({ ...due, warmUp: LEAD_S }), (network, ballots) =>
+    withDaemons(network, async (daemons) => {
+      progress(
+        `${warming.rate} ballots a second for ${warming.seconds} s, then ${due.rate} for ${LEAD_S} + ${due.seconds} s`,
+      )
+      const warmed = await cast(daemons, { ...warming, warmUp: 0, ballots })
+      let outcome: LoadOutcome | undefined
+      const { cpuMs } = await costsOf([...daemons.pids, process.pid], async () => {
+        outcome = await cast(daemons, { ...due, warmUp: LEAD_S, ballots: ballots.slice(first) })
       })
-    },
+      const { window, fates } = outcome!
+      const each = cpuMs.map((ms) => ms / fates.offered)
+      const clientMs = each.pop()!
+      const offered = warmed.fates.offered + fates.offered
+      const missing = offered - warmed.fates.finalised - fates.finalised
+      return {
+        window,
+        daemonMs: each.reduce((sum, ms) => sum + ms) / each.length,
+        clientMs,
+        offered,
+        missing,
+      }
+    }),
   )
 }
 
@@ -110,7 +142,7 @@ const ENVIRONMENT = { env: { ...process.env, ETCDCTL_API: '3' } }
 async function started(child: ChildProcess): Promise<void> {
   await new Promise<void>((resolve, reject) => {
     child.once('spawn', resolve)
-    child.once('error', () => reject(new Error('etcd is missing: apt-get install etcd-server etcd-client')))
+    child.once('error', () => reject(new Error(MISSING)))
   })
 }
 

@@ -160,6 +160,8 @@ export const CLOCK_LOOK_MS = 500
 export const BLOCK_INTERVAL_TRANSACTION_MS = 1
 /** The longest interval, so that finality stays well below two seconds under any load. */
 export const BLOCK_INTERVAL_MAX_MS = 550
+/** A block with this share of the largest size counts as full: it has no room for ten more ordinary ballots. */
+export const FULL_BLOCK_SHARE = 0.98
 /** The pause after a commit if agreement took longer than the interval. Short, because a ballot that just missed a block waits for it. */
 export const COMMIT_PAUSE_MS = 10
 /** A proposer takes as many transactions as it can build in this fraction of a round, because the others execute them in the same round. */

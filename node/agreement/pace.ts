@@ -6,10 +6,15 @@
  * for a large block, but most of the cost of a small one. So blocks are few and large under load, and a single ballot does not wait. All validators have the
  * same last block, so they begin at about the same time.
  */
-import { type ElectionRecord, elections, type Parameters } from '../../ledger/index.ts'
+import { type ElectionRecord, elections, MAX_BLOCK_BYTES, type Parameters } from '../../ledger/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
-import { BLOCK_INTERVAL_MAX_MS, BLOCK_INTERVAL_TRANSACTION_MS, COMMIT_PAUSE_MS } from '../limits.ts'
+import {
+  BLOCK_INTERVAL_MAX_MS,
+  BLOCK_INTERVAL_TRANSACTION_MS,
+  COMMIT_PAUSE_MS,
+  FULL_BLOCK_SHARE,
+} from '../limits.ts'
 
 export interface PaceDependencies {
   readonly clock: Clock
@@ -42,7 +47,9 @@ export class Pace {
   /** `begunAt`: when the height of this block began here. The interval counts from then, so that the time for agreement does not lengthen it. */
   afterCommit({ block }: Pick<Committed, 'block'>, begunAt?: number): void {
     this.#lastBegunAt = begunAt
-    this.#intervalMs = intervalAfter(block.transactions.length, this.#parameters())
+    // After a full block, waiting could not make the next one larger.
+    const isFull = block.bytes.length >= FULL_BLOCK_SHARE * MAX_BLOCK_BYTES
+    this.#intervalMs = intervalAfter(isFull ? 0 : block.transactions.length, this.#parameters())
   }
 
   begin(height: number): void {

@@ -3,7 +3,7 @@
  * manual clock and memory adapters.
  */
 import { toHex } from '../base/index.ts'
-import { createSigner, type Random } from '../crypto/index.ts'
+import { arithmetic, createSigner, type Random } from '../crypto/index.ts'
 import type { Genesis, Release } from '../ledger/index.ts'
 import type { Transport } from '../network/index.ts'
 import { type Database, type Journal, type LastSigned, MAX_JOURNAL_BYTES } from '../storage/index.ts'
@@ -228,6 +228,7 @@ async function start(parts: Parts): Promise<void> {
   await agreement.start(parts.store)
   await transport.start()
   parts.logger.info('started', {
+    arithmetic: arithmetic().kind,
     role: presentOf(parts).self === undefined ? 'observer' : 'validator',
     height: chain.height(),
     networkId: toHex(parts.networkId),

@@ -2,7 +2,7 @@
 import type { Arithmetic } from '../arithmetic.ts'
 import { isSound } from '../self-test.ts'
 import { createKernelArithmetic } from './kernel-arithmetic.ts'
-import { KERNEL_KINDS } from './kinds.ts'
+import { KERNEL_KINDS, type KernelKind } from './kinds.ts'
 import { createKernelMemory } from './memory.ts'
 import type { WideKernel } from './wide-kernel.ts'
 
@@ -12,11 +12,16 @@ let chosen: Arithmetic | undefined
 export function fastestKernel(wide?: WideKernel): Arithmetic | undefined {
   const builds = wide === undefined ? KERNEL_KINDS : [wide, ...KERNEL_KINDS]
   for (const build of chosen === undefined ? builds : []) {
-    const memory = createKernelMemory(build)
-    if (memory === undefined) continue
-    const kernel = createKernelArithmetic(memory)
-    if (isSound(kernel)) chosen = kernel
+    const kernel = createKernel(build)
+    if (kernel !== undefined && isSound(kernel)) chosen = kernel
     if (chosen !== undefined) break
   }
   return chosen
+}
+
+/** A new instance of a build; undefined if it does not run here. */
+export function createKernel(build: KernelKind | WideKernel): Arithmetic | undefined {
+  const [functions, commit] = typeof build === 'string' ? [build] : [build.functions, build.commit]
+  const memory = createKernelMemory(functions)
+  return memory && createKernelArithmetic(memory, commit)
 }

@@ -27,20 +27,24 @@ import {
   writeCoordinates,
 } from '../group.ts'
 import { checkPoints, coordinatesOf, decodeChecked, verdictOn } from './checks.ts'
+import type { ExactPlan, PlacedRecord } from './exact-plan.ts'
 import { createKernelBatch } from './kernel-batch.ts'
 import { hashText, proveTexts, readTexts } from './kernel-texts.ts'
 import { COMMITMENTS_AT_ONCE, MAX_KEY_TABLES } from './limits.ts'
 import { createKernelLogarithms } from './logarithms.ts'
 import type { KernelMemory } from './memory.ts'
 import { sumOfMultiples } from './multiples.ts'
+import { commitInPairs } from './pair-commitments.ts'
 import { powerCommitments } from './powers.ts'
 import { addWeighted } from './sums.ts'
+import type { WideKernel } from './wide-kernel.ts'
 
 const SCALAR_BYTES = 32
 const COORDINATES_BYTES = 4 * SCALAR_BYTES
 const NO_BYTES = new Uint8Array()
 
-export function createKernelArithmetic(memory: KernelMemory): Arithmetic {
+/** `commitWide` is for a memory with the functions of the wide kernel. */
+export function createKernelArithmetic(memory: KernelMemory, commitWide?: WideKernel['commit']): Arithmetic {
   const { functions, sizes } = memory
   const tables = createTables(memory)
 
@@ -248,7 +252,9 @@ export function createKernelArithmetic(memory: KernelMemory): Arithmetic {
     withBatch: (groups, random, work) => memory.lend(() => work(createKernelBatch(memory, groups, random))),
     proveTexts: (plan, key, records) => {
       memory.release()
-      return proveTexts(memory, tables.key, plan, key, records)
+      const commit = (exact: ExactPlan, placed: readonly PlacedRecord[]): readonly boolean[] =>
+        commitWide?.(memory, key, exact, placed) ?? commitInPairs(memory, tables.key(key), exact, placed)
+      return proveTexts(memory, commit, plan, records)
     },
     readTexts: (plan, texts) => {
       memory.release()

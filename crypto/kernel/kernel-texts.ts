@@ -5,27 +5,23 @@
  */
 import { assert } from '../../base/index.ts'
 import type { BatchPlan, ProvenTexts, TextRecord } from '../batch.ts'
-import { POINT_BYTES, type Point } from '../group.ts'
+import { POINT_BYTES } from '../group.ts'
 import { batchProgram } from './batch-program.ts'
 import { sumsOf } from './ciphertexts.ts'
-import { exactPlan } from './exact-plan.ts'
+import { type ExactPlan, exactPlan, type PlacedRecord } from './exact-plan.ts'
 import { keepFaithful, type Places } from './kernel-batch.ts'
 import type { KernelMemory } from './memory.ts'
-import { commitInPairs } from './pair-commitments.ts'
-import { commitWide } from './wide-commitments.ts'
 
 const HASH_BYTES = 32
 
-/** See `Arithmetic.proveTexts`. `tableOf` returns the table of g and a key. The caller must have released the kernel's memory. */
+/** See `Arithmetic.proveTexts`. `commit` writes the pairs of records, and says whose points are good. The caller must have released the kernel's memory. */
 export function proveTexts(
   memory: KernelMemory,
-  tableOf: (key: Point) => number,
+  commit: (exact: ExactPlan, records: readonly PlacedRecord[]) => readonly boolean[],
   plan: BatchPlan,
-  key: Point,
   records: readonly TextRecord[],
 ): ProvenTexts {
   const { functions, sizes } = memory
-  const table = memory.kind === 'wide' ? undefined : tableOf(key)
   const program = batchProgram(plan)
   const exact = exactPlan(plan)
   const pairCount = 1 + records.length * program.pairs
@@ -47,8 +43,7 @@ export function proveTexts(
     functions.readMessage(places.program, plan.messages.length, recordAt(index), text)
     return { record: recordAt(index), own: pairsOf(index) }
   })
-  const areInside =
-    table === undefined ? commitWide(memory, key, exact, placed) : commitInPairs(memory, table, exact, placed)
+  const areInside = commit(exact, placed)
   // The first pair is unused here, but shares the inversion. In a batch it holds g and the key.
   functions.setNeutral(places.pairs)
   functions.normalise(places.pairs, pairCount, memory.reserve(pairCount * sizes.field))

@@ -2,3 +2,11 @@
 export const KERNEL_KINDS = ['fused', 'simd', 'scalar'] as const
 
 export type KernelKind = (typeof KERNEL_KINDS)[number]
+
+/** The functions of the wide kernel. Each takes the memory of a fused kernel, and then the operands of its namesake in `KernelFunctions`. There may also be `sha256`. */
+export type WideFunctions = Readonly<
+  Record<
+    'decode' | 'readEighths' | 'normalise' | 'checkSubgroup' | 'sumOfMultiples' | 'combine',
+    (memory: Uint8Array, ...operands: number[]) => void
+  >
+>

@@ -4,10 +4,9 @@
  */
 import { assert, fromBase64, writeSha256 } from '../../base/index.ts'
 import BINARIES from './binaries.json' with { type: 'json' }
-import type { KernelKind } from './kinds.ts'
+import type { KernelKind, WideFunctions } from './kinds.ts'
 import { MAX_KERNEL_BYTES, MAX_KEY_TABLES } from './limits.ts'
 import { allowRelaxedVectors } from './relaxed-vectors.ts'
-import type { WideKernel } from './wide-kernel.ts'
 
 const SIZES = [
   'point',
@@ -80,7 +79,7 @@ export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAsse
 }
 
 /** A build in WebAssembly, or the wide kernel, which works in the memory of the fused build and replaces some of its functions. */
-export type KernelBuild = KernelKind | WideKernel
+export type KernelBuild = KernelKind | WideFunctions
 
 const PAGE_BYTES = 65_536
 const ALIGNMENT = 16
@@ -209,7 +208,7 @@ export class KernelMemory {
     return this.#bytes[at]!
   }
 
-  #functionsOf(wide: WideKernel): Partial<KernelFunctions> {
+  #functionsOf(wide: WideFunctions): Partial<KernelFunctions> {
     const inMemory = Object.entries(wide).map(([name, run]) => [
       name,
       (...operands: number[]) => run(this.#bytes, ...operands),

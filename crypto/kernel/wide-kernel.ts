@@ -2,14 +2,14 @@
  * Loads the wide kernel (`wide/wide.h`), an addon in C that the build puts next to the program if it finds a compiler. It changes the speed only. Without
  * the file, or on a processor without its instructions, WebAssembly computes the same.
  */
+import type { WideFunctions } from './kinds.ts'
+import { commitWide } from './wide-commitments.ts'
 
-/** Each function takes the memory of a fused kernel, and then the operands of its namesake in `KernelFunctions`. */
-export type WideKernel = Readonly<
-  Record<
-    'decode' | 'readEighths' | 'normalise' | 'checkSubgroup' | 'sumOfMultiples' | 'combine',
-    (memory: Uint8Array, ...operands: number[]) => void
-  >
->
+/** `commit` comes with the functions, so that pages do not load its code. */
+export interface WideKernel {
+  readonly functions: WideFunctions
+  readonly commit: typeof commitWide
+}
 
 export const WIDE_KERNEL_FILE = 'wide-kernel.linux-x64.node'
 
@@ -18,7 +18,7 @@ export function loadWideKernel(path?: string): WideKernel | undefined {
   // biome-ignore lint/style/noRestrictedGlobals: as in `crypto/openssl.ts`, what is done here changes speed only
   const node = typeof process === 'object' ? process : undefined
   if (node === undefined) return undefined
-  const addon: { exports: Partial<WideKernel> } = { exports: {} }
+  const addon: { exports: Partial<WideFunctions> } = { exports: {} }
   try {
     if (path === undefined && (node.platform !== 'linux' || node.arch !== 'x64')) return undefined
     const { fileURLToPath } = node.getBuiltinModule('node:url')
@@ -26,5 +26,6 @@ export function loadWideKernel(path?: string): WideKernel | undefined {
   } catch {
     return undefined
   }
-  return addon.exports.combine === undefined ? undefined : (addon.exports as WideKernel)
+  const functions = addon.exports as WideFunctions
+  return 'combine' in addon.exports ? { functions, commit: commitWide } : undefined
 }

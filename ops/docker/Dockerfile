@@ -4,7 +4,8 @@
 #
 # The image has Node.js, the compiled program and what it depends on at the versions of package-lock.json.
 
-FROM node:24.21.0-bookworm-slim AS build
+# The build uses the full image, because the wide kernel needs its C compiler.
+FROM node:24.21.0-bookworm AS build
 WORKDIR /psephos
 COPY package.json package-lock.json ./
 RUN npm ci --no-audit --no-fund

@@ -1,4 +1,4 @@
-/** Compiles the wide kernel (`crypto/kernel/wide`) with the system's C compiler: GCC from version 12 on, or Clang. psephos also works without it. */
+/** Compiles the wide kernel (`crypto/kernel/wide`) with the system's C compiler: GCC from version 12 on. psephos also works without it. */
 import { execFile } from 'node:child_process'
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'

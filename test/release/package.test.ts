@@ -113,7 +113,12 @@ describe('the package', function () {
         ? /\.(?:html|js|css|svg|br)$/.test(name)
         : /\.(?:js|d\.ts|js\.compiled)$/.test(name)
     const strange = files.filter((name) => !isExpected(name))
-    assert.deepEqual(strange.sort(), ['licences.txt', 'pages/manifest.json', 'program/package.json'])
+    assert.deepEqual(strange.sort(), [
+      'licences.txt',
+      'pages/manifest.json',
+      'program/package.json',
+      'program/wide-kernel.linux-x64.node',
+    ])
 
     const licences = await readFile(join(dist, 'licences.txt'), 'utf8')
     for (const name of ['libp2p', 'commander', 'fastify', '@chainsafe/ssz', '@noble/curves'])

@@ -5,9 +5,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import { mkdir, readdir, readFile, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Arithmetic } from '../../crypto/index.ts'
-import { createKernelArithmetic } from '../../crypto/kernel/kernel-arithmetic.ts'
+import { createKernel } from '../../crypto/kernel/fastest.ts'
 import { KERNEL_KINDS } from '../../crypto/kernel/kinds.ts'
-import { createKernelMemory, type KernelBuild } from '../../crypto/kernel/memory.ts'
 import { loadWideKernel, type WideKernel } from '../../crypto/kernel/wide-kernel.ts'
 import { ROOT } from '../../scripts/build/settings.ts'
 import { compileWideKernel } from '../../scripts/build/wide-kernel.ts'
@@ -46,15 +45,12 @@ export async function wideKernels(): Promise<ReadonlyMap<string, WideKernel>> {
 
 /** A new arithmetic for each build, by its name. The first is the fastest build in WebAssembly. */
 export async function everyKernel(): Promise<ReadonlyMap<string, Arithmetic>> {
-  const builds: readonly (readonly [string, KernelBuild])[] = [
-    ...KERNEL_KINDS.map((kind) => [kind, kind] as const),
-    ...(await wideKernels()),
-  ]
+  const builds = [...KERNEL_KINDS.map((kind) => [kind, kind] as const), ...(await wideKernels())]
   return new Map(
     builds.map(([name, build]) => {
-      const memory = createKernelMemory(build)
-      assert.ok(memory !== undefined, `this engine runs the ${name} kernel`)
-      return [name, createKernelArithmetic(memory)]
+      const kernel = createKernel(build)
+      assert.ok(kernel !== undefined, `this engine runs the ${name} kernel`)
+      return [name, kernel]
     }),
   )
 }

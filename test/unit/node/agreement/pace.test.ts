@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { elections } from '../../../../ledger/index.ts'
+import { elections, MAX_BLOCK_BYTES } from '../../../../ledger/index.ts'
 import { dueAt, intervalAfter, Pace } from '../../../../node/agreement/pace.ts'
-import { BLOCK_INTERVAL_MAX_MS, COMMIT_PAUSE_MS } from '../../../../node/limits.ts'
+import type { ExecutedBlock } from '../../../../node/chain/chain.ts'
+import { BLOCK_INTERVAL_MAX_MS, COMMIT_PAUSE_MS, FULL_BLOCK_SHARE } from '../../../../node/limits.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger-builders.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node-chain.ts'
 
@@ -25,6 +26,10 @@ async function aPace(): Promise<Paced> {
   })
   on.chain.onCommit((committed) => pace.afterCommit(committed))
   return { on, pace, works, waiting }
+}
+
+function aBlockOf(transactions: number, bytes: number): ExecutedBlock {
+  return { transactions: new Array(transactions), bytes: new Uint8Array(bytes) } as unknown as ExecutedBlock
 }
 
 describe('the pace of blocks', () => {
@@ -66,12 +71,27 @@ describe('the pace of blocks', () => {
       const begunAt = on.clock.monotonic()
       await on.clock.advance(tookMs)
       await on.extend([])
-      const block = { transactions: new Array(200) } as unknown as Parameters<Pace['afterCommit']>[0]['block']
-      pace.afterCommit({ block }, begunAt)
+      pace.afterCommit({ block: aBlockOf(200, 100_000) }, begunAt)
       pace.begin(2)
       await on.clock.advance(waitMs - 1)
       assert.deepEqual(works, [])
       await on.clock.advance(1)
+      assert.deepEqual(works, [[2, waitMs]])
+    }
+  })
+
+  it('waits only the shortest interval after a full block, because the next one cannot be larger', async () => {
+    const full = Math.ceil(FULL_BLOCK_SHARE * MAX_BLOCK_BYTES)
+    for (const [bytes, waitMs] of [
+      [full - 1, BLOCK_INTERVAL_MAX_MS],
+      [full, 100],
+    ] as const) {
+      const { on, pace, works, waiting } = await aPace()
+      waiting.isThere = true
+      await on.extend([])
+      pace.afterCommit({ block: aBlockOf(2000, bytes) })
+      pace.begin(2)
+      await on.clock.advance(waitMs)
       assert.deepEqual(works, [[2, waitMs]])
     }
   })

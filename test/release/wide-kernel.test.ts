@@ -1,0 +1,37 @@
+import { strict as assert } from 'node:assert'
+import { execFile } from 'node:child_process'
+import { cp, rm, symlink, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { WIDE_KERNEL_FILE } from '../../crypto/kernel/wide-kernel.ts'
+import { ROOT } from '../../scripts/build/settings.ts'
+import { aWholeElection } from '../support/election/whole-election.ts'
+import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+
+/** Makes a process name the libraries that it has loaded when it ends. */
+const NAMING = "process.on('exit', () => console.error(process.report.getReport().sharedObjects.join()))"
+
+describe('the built program', () => {
+  it('loads the wide kernel for an audit, and comes to the same result without its file', () =>
+    inTemporaryDirectory(async (directory) => {
+      const program = join(directory, 'dist/program')
+      await cp(join(ROOT, 'dist/program'), program, { recursive: true })
+      for (const name of ['package.json', 'node_modules'])
+        await symlink(join(ROOT, name), join(directory, name))
+      await writeFile(join(directory, 'naming.cjs'), NAMING)
+      await writeFile(
+        join(directory, 'a.bel'),
+        aWholeElection({ seed: 'wide', weights: [1n, 2n, 3n] }).archive,
+      )
+      const words = ['-r', './naming.cjs', join(program, 'main.js'), 'audit', 'a.bel', '--threads', '1']
+      const audit = async (): Promise<readonly [hasLoaded: boolean, text: string]> => {
+        const { stdout, stderr } = await promisify(execFile)(process.execPath, words, { cwd: directory })
+        return [stderr.includes(WIDE_KERNEL_FILE), stdout.replace(/; [\d.]+ s, .*/, '')]
+      }
+      const [hasLoaded, text] = await audit()
+      assert.ok(hasLoaded)
+      assert.match(text, /All checks passed: 3 ballots/)
+      await rm(join(program, WIDE_KERNEL_FILE))
+      assert.deepEqual(await audit(), [false, text])
+    })).timeout(60_000)
+})

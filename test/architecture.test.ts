@@ -29,7 +29,7 @@ const TOOLS: ReadonlySet<string> = new Set([
     'esbuild',
     'fake-indexeddb',
   ],
-  ...['fast-check', 'html-validate', 'mocha', 'oidc-provider', 'playwright-core'],
+  ...['fast-check', 'html-validate', 'mocha', 'node-api-headers', 'oidc-provider', 'playwright-core'],
   ...['smtp-server', 'tsx', 'typescript'],
 ])
 /** Files that no other file imports, because a process, a thread or a package starts with them. */

@@ -36,7 +36,6 @@ export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAsse
   normalise(pairs: number, count: number, scratch: number): void
   readExtended(pairs: number, source: number, count: number): void
   writeAffine(target: number, pairs: number, count: number): void
-  inSubgroup(pair: number): number
   addGivenApart(out: number, pair: number, a: number, b: number, isChecked: number): number
   prepareFixed(fixed: number, pair: number, scratch: number): void
   multiplyFixedApart(out: number, fixed: number, a: number, b: number): void
@@ -68,8 +67,6 @@ export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAsse
   stepKeys(keys: number, center: number, strides: number, count: number, scratch: number): void
   insertSteps(table: number, mask: number, keys: number, count: number, first: number): void
   nextMatch(table: number, mask: number, keys: number, count: number, cursor: number): number
-  multiplications(pair: number, count: number): void
-  squarings(pair: number, count: number): void
   countedMultiplications(): number
   countedSquarings(): number
   /** Only the wide kernel has this: a list of `Combination`s (`wide/wide.h`), and their number. */

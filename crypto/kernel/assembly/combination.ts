@@ -118,9 +118,6 @@ export function addGiven(outs: usize, pair: usize, scalars: usize, count: i32, i
   return run(outs, pair, count, isChecked)
 }
 
-/** Returns whether the lanes of a pair are in the prime-order subgroup, as bits 0 and 1. */
-export function inSubgroup(pair: usize): i32 { return run(0, pair, 0, true) }
-
 function run(outs: usize, pair: usize, count: i32, isChecked: bool): i32 {
   const from = isChecked ? 0 : 1
   for (let k = from; k <= count; k++) store<u8>(FILLED + k, 0)
@@ -193,7 +190,7 @@ function addOddBuckets(out: usize, k: i32): void {
   addAddend(out, out, Q, false)
 }
 
-/** Adds [a] of a given pair's first lane and [b] of its second lane to the lanes of a point. If `isChecked`, returns the same as `inSubgroup`. */
+/** Adds [a] of a given pair's first lane and [b] of its second lane to the lanes of a point. If `isChecked`, returns the same as `addGiven`. */
 export function addGivenApart(out: usize, pair: usize, a: usize, b: usize, isChecked: bool): i32 {
   recode(FIRST, a, APART_WIDTH, APART_DIGITS)
   recode(SECOND, b, APART_WIDTH, APART_DIGITS)

@@ -7,16 +7,14 @@
  */
 import * as combination from './combination'
 import * as group from './group'
-import {
-  FIELD, multiplicationsDone, multiply as multiplyFields, square as squareFields, squaringsDone,
-} from './field'
+import { FIELD, multiplicationsDone, squaringsDone } from './field'
 import { STEP_SCRATCH, STRIDE } from './logarithm'
 import * as points from './point'
 import * as subgroup from './subgroup'
 import * as text from './text'
 
 export { decode, encode, normaliseChecked as normalise, readExtended, writeAffine } from './encoding'
-export { addGivenApart, inSubgroup, multiplyFirstApart, multiplyFixedApart, prepareFixed } from './combination'
+export { addGivenApart, multiplyFirstApart, multiplyFixedApart, prepareFixed } from './combination'
 export { commitGroup } from './group'
 export { arrangePoints, isNeutral, sumOfMultiples } from './batch'
 export { insertSteps, nextMatch, prepareStrides, stepKeys } from './logarithm'
@@ -26,7 +24,7 @@ export {
 } from './record'
 export { isFused } from './field'
 export { addMultiples } from './sums'
-export { addPoint, blendPoint, copyPoint, doubleRepeatedly, setNeutral, spreadPoint } from './point'
+export { addPoint, blendPoint, copyPoint, setNeutral, spreadPoint } from './point'
 
 // ---- sizes for the caller's memory -----------------------------------------------------------------------------------
 export const pointBytes: i32 = points.POINT as i32
@@ -48,12 +46,6 @@ subgroup.initialise()
 text.initialise()
 
 // ---- for measuring -------------------------------------------------------------------------------------------------
-export function multiplications(pair: usize, count: i32): void {
-  for (let i = 0; i < count; i++) multiplyFields(pair, pair, pair)
-}
-export function squarings(pair: usize, count: i32): void {
-  for (let i = 0; i < count; i++) squareFields(pair, pair)
-}
 /** Returns the number of multiplications of pairs so far, in the build that counts them; 0 in others. `countedSquarings` does the same for squarings. */
 export function countedMultiplications(): i32 { return multiplicationsDone as i32 }
 export function countedSquarings(): i32 { return squaringsDone as i32 }

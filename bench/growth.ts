@@ -46,6 +46,8 @@ async function measure(report: Report, name: string): Promise<void> {
     await costsOf(name, small),
     await costsOf(name, factor * small),
   ]
+  // The smallest job is taken off both sizes, as its cost is off both costs. This matters for validators: 7 others are 2.3 times as many as 3.
+  const larger = (factor * small - smallest) / (small - smallest)
   const steady: string[] = []
   for (const [cost, whole] of after) {
     const [least = 0, tenth = 0] = [start.get(cost), before.get(cost)]
@@ -55,7 +57,7 @@ async function measure(report: Report, name: string): Promise<void> {
       steady.push(cost)
       continue
     }
-    const isFaster = value > TOLERANCE * factor * Math.max(reference, chance)
+    const isFaster = value > TOLERANCE * larger * Math.max(reference, chance)
     const note = `${factor * small} ${unit}; with the start ${Math.round(whole)} ${measure}`
     report(`growth.${name}.${cost}`, value, measure, {
       against: [`${small} ${unit}`, reference],

@@ -49,7 +49,7 @@ interface Muxer {
 export function sendVotesFirst(pubsub: Sending, topic: string): void {
   const send = pubsub.sendRpc.bind(pubsub)
   const sendToAll = pubsub.sendRpcInBatch.bind(pubsub)
-  const idOf = remembered((message: Message) => pubsub.msgIdToStrFn(pubsub.msgIdFn(message)))
+  const idOf = (message: Message): string => pubsub.msgIdToStrFn(pubsub.msgIdFn(message))
   const outboxOf = remembered(({ rawStream }: OutboundStream) => {
     const connections = pubsub.components.connectionManager.getConnections()
     const connection = connections.find(({ streams }) => streams.includes(rawStream))

@@ -1,5 +1,5 @@
 /**
- * A persistent SSZ list of 32-byte values. The values are stored flat in pages of 32, below a binary tree. A new version copies only the
+ * A persistent SSZ list of 32-byte values. The values are stored flat in pages of 32, below a binary tree. A new version copies at most the
  * changed pages and the paths to them, and shares the rest. Pages and subtrees of zeros take no memory. Each root is computed once, when it
  * is first needed.
  *
@@ -7,78 +7,11 @@
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../base/index.ts'
+import { Branch, HASHED, PAGE_DEPTH, Page, type Tree } from './list-nodes.ts'
 import { hashPair, lengthChunk, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
-/** Levels of the tree below a page's root. */
-const PAGE_DEPTH = 5
-/** Nodes that are hashed in one call. Many at once are faster, because the library then uses vector instructions. */
-const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
 /** Indexes are split with 32-bit operations, which a greater depth would exceed. */
 const MAX_DEPTH = 31
-const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
-const ROOT_WORDS: number = ROOT_BYTES / 4
-
-/** A node holds its root as eight numbers. An array would be three more objects, and reading each of them waits for the memory. */
-class Rooted {
-  hasRoot = false
-  #w0 = 0
-  #w1 = 0
-  #w2 = 0
-  #w3 = 0
-  #w4 = 0
-  #w5 = 0
-  #w6 = 0
-  #w7 = 0
-
-  /** Takes the root from this place of `HASHED`, counted in roots. */
-  readRoot(place: number): void {
-    const at = place * ROOT_WORDS
-    this.#w0 = HASHED_WORDS[at]!
-    this.#w1 = HASHED_WORDS[at + 1]!
-    this.#w2 = HASHED_WORDS[at + 2]!
-    this.#w3 = HASHED_WORDS[at + 3]!
-    this.#w4 = HASHED_WORDS[at + 4]!
-    this.#w5 = HASHED_WORDS[at + 5]!
-    this.#w6 = HASHED_WORDS[at + 6]!
-    this.#w7 = HASHED_WORDS[at + 7]!
-    this.hasRoot = true
-  }
-
-  writeRoot(place: number): void {
-    const at = place * ROOT_WORDS
-    HASHED_WORDS[at] = this.#w0
-    HASHED_WORDS[at + 1] = this.#w1
-    HASHED_WORDS[at + 2] = this.#w2
-    HASHED_WORDS[at + 3] = this.#w3
-    HASHED_WORDS[at + 4] = this.#w4
-    HASHED_WORDS[at + 5] = this.#w5
-    HASHED_WORDS[at + 6] = this.#w6
-    HASHED_WORDS[at + 7] = this.#w7
-  }
-}
-
-class Page extends Rooted {
-  readonly bytes: Uint8Array
-
-  constructor(bytes: Uint8Array) {
-    super()
-    this.bytes = bytes
-  }
-}
-
-class Branch extends Rooted {
-  readonly left: Tree
-  readonly right: Tree
-
-  constructor(left: Tree, right: Tree) {
-    super()
-    this.left = left
-    this.right = right
-  }
-}
-
-/** Undefined stands for zeros only. */
-type Tree = Page | Branch | undefined
 
 export interface ListTree {
   readonly depth: number
@@ -109,16 +42,20 @@ export function listFrom(
       const right = built(level - 1, start + 2 ** (level - 1))
       return left === undefined && right === undefined ? undefined : new Branch(left, right)
     }
-    let bytes: Uint8Array | undefined
+    let page: Page | undefined
     for (let index = start; index < Math.min(length, start + 2 ** level); index++) {
       const found = value(index)
       if (found === undefined) continue
-      bytes ??= new Uint8Array(2 ** level * ROOT_BYTES)
-      setIn(bytes, index - start, found)
+      page ??= emptyPage(level)
+      page.set(index - start, found)
     }
-    return bytes === undefined ? undefined : new Page(bytes)
+    return page
   }
   return { depth, length, tree: built(depth, 0) }
+}
+
+function emptyPage(level: number): Page {
+  return new Page(new Uint8Array(ROOT_BYTES << level))
 }
 
 export function listOf(depth: number, values: readonly Uint8Array[]): ListTree {
@@ -131,8 +68,7 @@ export function valueAt(list: ListTree, index: number): Uint8Array {
 
 /** The value at an index without a copy. Callers must not change it. It keeps its whole page in memory, so use it only for a short time. */
 export function viewAt(list: ListTree, index: number): Uint8Array {
-  const at = placeIn(PAGE_DEPTH, index) * ROOT_BYTES
-  return pageOf(list, index)?.bytes.subarray(at, at + ROOT_BYTES) ?? ZERO_ROOT
+  return pageOf(list, index)?.view(placeIn(PAGE_DEPTH, index)) ?? ZERO_ROOT
 }
 
 function pageOf(list: ListTree, index: number): Page | undefined {
@@ -172,9 +108,11 @@ export function withValues(list: ListTree, changes: Changes): ListTree {
 function replaced(tree: Tree, level: number, changes: Changes, from: number, to: number): Tree {
   if (from === to) return tree
   if (level <= PAGE_DEPTH) {
-    const bytes = (tree as Page | undefined)?.bytes.slice() ?? new Uint8Array(ROOT_BYTES << level)
-    for (let i = from; i < to; i++) setIn(bytes, placeIn(level, changes[i]![0]), changes[i]![1])
-    return new Page(bytes)
+    let places = 0
+    for (let i = from; i < to; i++) places |= 1 << placeIn(level, changes[i]![0])
+    const page = (tree as Page | undefined)?.next(places) ?? emptyPage(level)
+    for (let i = from; i < to; i++) page.set(placeIn(level, changes[i]![0]), changes[i]![1])
+    return page
   }
   const branch = tree as Branch | undefined
   let split = from
@@ -183,11 +121,6 @@ function replaced(tree: Tree, level: number, changes: Changes, from: number, to:
     replaced(branch?.left, level - 1, changes, from, split),
     replaced(branch?.right, level - 1, changes, split, to),
   )
-}
-
-function setIn(bytes: Uint8Array, place: number, value: Uint8Array): void {
-  assert(value.length === ROOT_BYTES, 'a value has 32 bytes')
-  bytes.set(value, place * ROOT_BYTES)
 }
 
 export function appended(list: ListTree, value: Uint8Array): ListTree {
@@ -223,7 +156,7 @@ function rootOf(tree: Tree, level: number): Uint8Array {
 /** Computes the roots of nodes of one level, after the missing roots below them. */
 function addRoots(nodes: readonly (Page | Branch)[], level: number): void {
   if (level <= PAGE_DEPTH) {
-    hashEach(nodes as readonly Page[], level, ({ bytes }, place) => HASHED.set(bytes, place * ROOT_BYTES))
+    hashEach(nodes as readonly Page[], level, (page, place) => HASHED.set(page.values(), place * ROOT_BYTES))
     return
   }
   const below: (Page | Branch)[] = []
@@ -276,7 +209,7 @@ export function listBranch(list: ListTree, index: number): readonly Uint8Array[]
 
 function pageBranch(page: Page | undefined, place: number, level: number): readonly Uint8Array[] {
   const siblings: Uint8Array[] = []
-  let nodes = page?.bytes ?? new Uint8Array(2 ** level * ROOT_BYTES)
+  let nodes = (page ?? emptyPage(level)).values()
   for (let index = place; siblings.length < level; index >>= 1) {
     const at = (index ^ 1) * ROOT_BYTES
     siblings.push(nodes.slice(at, at + ROOT_BYTES))

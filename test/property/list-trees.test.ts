@@ -23,17 +23,19 @@ const EDIT = fc.record({
   at: fc.uniqueArray(fc.nat(2 ** DEPTH - 1), { maxLength: 20 }),
   more: fc.array(fc.integer({ min: 1, max: 255 }), { maxLength: 40 }),
   byte: fc.integer({ min: 1, max: 255 }),
+  /** How many versions before the last one is changed, as when a round fails. */
+  back: fc.nat(2),
 })
 
 describe('a list that is changed at many places at once', () => {
-  it('has the values and the root of a plain one, and so has every older version', () => {
+  it('has the values and the root of a plain one, and so has every older or competing version', () => {
     fc.assert(
       fc.property(fc.nat(60), fc.array(EDIT, { maxLength: 8 }), fc.boolean(), (length, edits, isAsked) => {
         const versions: [ListTree, readonly number[]][] = [
           [zeroList(DEPTH, length), new Array<number>(length).fill(0)],
         ]
-        for (const { at, more, byte } of edits) {
-          const [list, plain] = versions.at(-1)!
+        for (const { at, more, byte, back } of edits) {
+          const [list, plain] = versions.at(-1 - (back % versions.length))!
           if (isAsked) listRoot(list)
           const places = at.filter((place) => place < plain.length).sort((a, b) => a - b)
           const changed = withValues(

@@ -87,6 +87,7 @@ export class Chain {
   readonly #verified = new RecentMap<true>(MAX_VERIFIED_IDS)
   readonly #executed = new RecentMap<ExecutedBlock>(MAX_EXECUTED_BLOCKS)
   readonly #listeners: ((committed: Committed) => void)[] = []
+  #isVerifiedElsewhere: (id: string) => boolean = () => false
   #state: State
   #head: CertifiedHeader | undefined
   #committedAt: number
@@ -153,8 +154,13 @@ export class Chain {
     this.#verified.set(id, true)
   }
 
+  /** Also counts the transactions as verified for which this function is true. The pool has most of them anyway, and a second table would cost time. */
+  relyOn(isVerified: (id: string) => boolean): void {
+    this.#isVerifiedElsewhere = isVerified
+  }
+
   isVerified(id: string): boolean {
-    return this.#verified.has(id)
+    return this.#isVerifiedElsewhere(id) || this.#verified.has(id)
   }
 
   /** Builds a block on top of the head. Also returns the candidates that the ledger rejected, with the reasons. */
@@ -195,7 +201,7 @@ export class Chain {
     const header = checkHeader(state, block.header)
     if (!header.ok) return header
     const unverified = block.transactions.filter(
-      ({ transaction, id }) => transaction.kind === 'ballot' && !this.#verified.has(id),
+      ({ transaction, id }) => transaction.kind === 'ballot' && !this.isVerified(id),
     )
     const deferred = new Set(proofsBy === 'certificate' ? unverified.map(({ id }) => id) : [])
     const proofs = proofsBy === 'certificate' ? ok(undefined) : await this.#verifyBallots(state, unverified)
@@ -250,7 +256,10 @@ export class Chain {
     this.#committedAt = this.#dependencies.clock.monotonic()
     this.#executed.clear()
     // No later block can have these transactions. Only the check of deferred proofs would ask for them again.
-    if (this.proofsVerifiedTo() === height) for (const { id } of block.transactions) this.#verified.delete(id)
+    const isChecked = this.proofsVerifiedTo() === height
+    for (const { id } of block.transactions)
+      if (isChecked) this.#verified.delete(id)
+      else if (this.isVerified(id)) this.rememberVerified(id)
     const state = this.#state
     for (const listener of this.#listeners) {
       listener({ height, block, certificate: encoded, round: certificate.round, state })
@@ -293,7 +302,7 @@ export class Chain {
     for (const id of neededBallots(state, plain)) {
       ballots.set(toHex(id), await this.#dependencies.ballots.ballot(id))
     }
-    return { isVerified: (id) => this.#verified.has(id) || deferred.has(id), ballots }
+    return { isVerified: (id) => this.isVerified(id) || deferred.has(id), ballots }
   }
 }
 

@@ -7,9 +7,11 @@
  * Blocks: the elections take turns with one transaction each, the oldest first. The election that waited longest for a place in a block begins, so that each
  * gets a turn even if a block has no space for all.
  */
+import { assert } from '../../base/index.ts'
 import type { Transaction } from '../../ledger/index.ts'
 import { ROOM_SHARE } from '../limits.ts'
 import type { PoolEntry } from './entry.ts'
+import { Line, type Link } from './line.ts'
 
 /** Key for transactions without an election, for example drafts, evidence and governance. They take turns like an election. */
 const NONE = ''
@@ -24,12 +26,14 @@ interface Part {
   count: number
   bytes: number
   arriving: number
-  /** Transactions that wait for a block, by id, the oldest first. */
-  readonly waiting: Map<string, PoolEntry>
+  /** Transactions that wait for a block, the oldest first. */
+  readonly waiting: Line<PoolEntry>
+  /** How many of them are not ballots. */
+  others: number
 }
 
 /** What is left in the whole pool. */
-export type Space = Readonly<Omit<Part, 'waiting'>>
+export type Space = Readonly<Omit<Part, 'waiting' | 'others'>>
 
 /** Whether there is space for `more`, and an election that already uses `own` may have it. */
 function fits(own: number, more: number, left: number): boolean {
@@ -53,7 +57,13 @@ export class PoolElections {
   /** Counts a transaction that arrives (1) or leaves (-1). */
   count({ transaction, bytes }: PoolEntry, change: 1 | -1): void {
     const election = electionIn(transaction)
-    const part = this.#parts.get(election) ?? { count: 0, bytes: 0, arriving: 0, waiting: new Map() }
+    const part = this.#parts.get(election) ?? {
+      count: 0,
+      bytes: 0,
+      arriving: 0,
+      waiting: new Line(),
+      others: 0,
+    }
     part.count += change
     part.bytes += change * bytes.length
     if (part.count > 0) this.#parts.set(election, part)
@@ -66,12 +76,33 @@ export class PoolElections {
     if (part !== undefined) part.arriving += change
   }
 
-  add(entry: PoolEntry): void {
-    this.#parts.get(electionIn(entry.transaction))?.waiting.set(entry.id, entry)
+  /** Lets a counted transaction wait for a block. Returns its place, for `remove`. */
+  add(entry: PoolEntry): Link<PoolEntry> {
+    return this.#partOf(entry, 1).waiting.add(entry)
   }
 
-  remove({ transaction, id }: PoolEntry): void {
-    this.#parts.get(electionIn(transaction))?.waiting.delete(id)
+  remove(link: Link<PoolEntry>): void {
+    this.#partOf(link.value, -1).waiting.remove(link)
+  }
+
+  /** The part of a transaction that begins (1) or ends (-1) to wait. */
+  #partOf({ transaction }: PoolEntry, change: 1 | -1): Part {
+    const part = this.#parts.get(electionIn(transaction))
+    assert(part !== undefined, 'a transaction is counted while it waits')
+    if (transaction.kind !== 'ballot') part.others += change
+    return part
+  }
+
+  /** The waiting transactions, without the ballots of elections that still take ballots. */
+  doubtful(takesBallots: (election: string) => boolean): readonly PoolEntry[] {
+    const found: PoolEntry[] = []
+    for (const [election, { waiting, others }] of this.#parts) {
+      const isOpen = takesBallots(election)
+      if (isOpen && others === 0) continue
+      for (let link = waiting.first; link !== undefined; link = link.after)
+        if (!isOpen || link.value.transaction.kind !== 'ballot') found.push(link.value)
+    }
+    return found
   }
 
   /** Moves elections to the end of the order, because a block contains transactions of theirs. */
@@ -86,16 +117,11 @@ export class PoolElections {
 
   /** All transactions that wait for a block, in turns of one for each election. */
   *inTurn(): Generator<PoolEntry> {
-    let lines = [...this.#parts.values()].map(({ waiting }) => waiting.values())
-    while (lines.length > 0) {
-      const longer: typeof lines = []
-      for (const line of lines) {
-        const { value, done } = line.next()
-        if (done === true) continue
-        yield value
-        longer.push(line)
-      }
-      lines = longer
+    const links = [...this.#parts.values()].flatMap(({ waiting }) => waiting.first ?? [])
+    // The loop also reaches the places that it adds.
+    for (const { value, after } of links) {
+      yield value
+      if (after !== undefined) links.push(after)
     }
   }
 }

@@ -1,10 +1,10 @@
 /**
  * Transactions that wait for a block. Any of them may come from an attacker. So the pool runs the cheap checks first: size, form, duplicates, free space, the
- * peer's budget, and the ledger's cheap rules. Then it verifies proofs through a bounded queue (T10). The chain remembers verified transactions, so that
+ * peer's budget, and the ledger's cheap rules. Then it verifies proofs through a bounded queue (T10). The chain knows which transactions are verified, so that
  * gossip, proposal and execution together verify a ballot once.
  */
 import { assert, Budget, RecentMap, type Result } from '../../base/index.ts'
-import type { Decoded, FindBelenios, Rejection, State, Transaction } from '../../ledger/index.ts'
+import type { Decoded, FindBelenios, Rejection, Transaction } from '../../ledger/index.ts'
 import {
   beleniosElection,
   carried,
@@ -41,6 +41,7 @@ import {
   type Slot,
   slotOf,
 } from './entry.ts'
+import { type Held, KNOWN, outcomesOf, type Received } from './held.ts'
 import { type Verification, type VerificationDependencies, verifyEntries } from './verification.ts'
 
 /** Tests can lower the limits. */
@@ -61,9 +62,8 @@ export class Pool {
   readonly #chain: Chain
   readonly #clock: Clock
   readonly #limits: Required<PoolOptions>
-  readonly #entries = new Map<string, PoolEntry>()
-  /** Transactions that are being verified. They count towards the limits. */
-  readonly #arriving = new Map<string, Arriving>()
+  /** By id. Transactions that are being verified count towards the limits, too. */
+  readonly #held = new Map<string, Held>()
   readonly #elections = new PoolElections()
   /** Number of transactions in each slot, waiting or being verified. */
   readonly #perSlot = new Map<Slot, number>()
@@ -75,7 +75,9 @@ export class Pool {
   })
   readonly #listeners: ((entry: PoolEntry) => void)[] = []
   readonly #electionBy: FindBelenios = (uuid) => beleniosElection(this.#chain.state(), uuid)
+  #waiting = 0
   #bytes = 0
+  #arriving = 0
   #arrivingBytes = 0
 
   constructor(options: PoolOptions, dependencies: PoolDependencies) {
@@ -83,10 +85,11 @@ export class Pool {
     this.#dependencies = dependencies
     this.#clock = dependencies.clock
     this.#limits = { ...LIMITS, ...options }
+    this.#chain.relyOn((id) => this.get(id)?.transaction.kind === 'ballot')
   }
 
   get size(): number {
-    return this.#entries.size
+    return this.#waiting
   }
 
   get bytes(): number {
@@ -94,11 +97,11 @@ export class Pool {
   }
 
   get verifying(): number {
-    return this.#arriving.size
+    return this.#arriving
   }
 
   queues(): readonly [QueueFill, QueueFill] {
-    const length = this.#entries.size + this.#arriving.size
+    const length = this.#waiting + this.#arriving
     const bytes = this.#bytes + this.#arrivingBytes
     return [
       { queue: 'pool transactions', length, limit: this.#limits.maxTransactions },
@@ -111,16 +114,17 @@ export class Pool {
   }
 
   get(id: string): PoolEntry | undefined {
-    return this.#entries.get(id)
+    return this.#held.get(id)?.link?.value
   }
 
   /** Finds a transaction that waits or is being verified. It may be invalid. */
   find(id: string): Decoded | undefined {
-    return this.#entries.get(id) ?? this.#arriving.get(id)?.entry
+    return this.#held.get(id)?.entry
   }
 
+  /** The transactions that wait, in the order of their arrival. */
   entries(): Iterable<PoolEntry> {
-    return this.#entries.values()
+    return [...this.#held.values()].flatMap(({ link }) => link?.value ?? [])
   }
 
   /** Transactions for the next block, in turns of the elections, up to a number and a total size. */
@@ -170,7 +174,7 @@ export class Pool {
       const busy: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
       return Promise.resolve(all.map(() => busy))
     }
-    const arriving: Arriving[] = []
+    const arriving: Held[] = []
     // Ballots from other nodes take priority over those from clients. Otherwise proposals would name many transactions that other nodes do not have yet.
     const limit = isOurs && from !== undefined ? this.#limits.maxSubmitted : MAX_VERIFIER_JOBS
     // A loop, because V8 drops the optimised code of a callback at each full collection, and this one would contain all checks.
@@ -195,7 +199,7 @@ export class Pool {
   #receive(
     { bytes, accelerator }: OfferedTransaction,
     isOurs: boolean,
-    arriving: Arriving[],
+    arriving: Held[],
     limit: number,
   ): Received {
     const form = decodeSparing(bytes, this.#electionBy)
@@ -205,9 +209,9 @@ export class Pool {
     if (!this.#hasRoom(transaction, bytes.length, limit)) return BUSY
     const decoded = carried(transaction, bytes)
     const { id } = decoded
-    const known = this.#known(id)
+    const earlier = this.#held.get(id)
+    const known = earlier?.link === undefined ? this.#refused.get(id) : KNOWN
     if (known !== undefined) return known
-    const earlier = this.#arriving.get(id)
     if (earlier !== undefined) return { repeats: earlier }
     const cheap = this.#refusal(decoded)
     if (cheap !== undefined) return cheap
@@ -217,17 +221,22 @@ export class Pool {
       return { code: 'busy', detail: 'others for the same purpose wait for a block' }
     // Names each field, because V8 is slow to add fields to a copy that `...` has made.
     const entry: PoolEntry = { transaction, bytes, hash: decoded.hash, id, isOurs, slot, accelerator }
-    const one: Arriving = { entry, state: this.#chain.state(), settled: undefined, outcome: undefined }
-    this.#arriving.set(id, one)
+    const height = this.#chain.height()
+    const one: Held = {
+      entry,
+      height,
+      isArriving: true,
+      link: undefined,
+      settled: undefined,
+      outcome: undefined,
+    }
+    this.#held.set(id, one)
+    this.#arriving += 1
     this.#arrivingBytes += bytes.length
     this.#count(entry, 1)
     this.#elections.countArriving(entry, 1)
     arriving.push(one)
     return one
-  }
-
-  #known(id: string): PoolOutcome | undefined {
-    return this.#entries.has(id) ? KNOWN : this.#refused.get(id)
   }
 
   #check(transaction: Transaction): Result<void, Rejection> {
@@ -237,42 +246,41 @@ export class Pool {
 
   #hasRoom(transaction: Transaction, size: number, limit: number): boolean {
     const hasRoom = this.#elections.hasRoom(electionIn(transaction), size, {
-      count: this.#limits.maxTransactions - this.#entries.size - this.#arriving.size,
+      count: this.#limits.maxTransactions - this.#waiting - this.#arriving,
       bytes: this.#limits.maxBytes - this.#bytes - this.#arrivingBytes,
-      arriving: limit - this.#arriving.size,
+      arriving: limit - this.#arriving,
     })
     if (!hasRoom && transaction.kind === 'ballot') this.#dependencies.meter.turnedAway(1)
     return hasRoom
   }
 
-  #settleAll(entries: readonly Arriving[], results: readonly Verification[], from: string | undefined): void {
+  #settleAll(entries: readonly Held[], results: readonly Verification[], from: string | undefined): void {
     const valid = entries.filter((_, i) => results[i]!.fault === undefined)
     if (areSparse(valid.map(({ entry }) => entry)))
       for (const one of valid) one.entry = detached(one.entry, this.#electionBy)
     for (const [i, one] of entries.entries()) one.outcome = this.#settle(one, results[i]!, from)
   }
 
-  #settle(
-    { entry, state }: Arriving,
-    { fault, accelerator, made }: Verification,
-    from: string | undefined,
-  ): PoolOutcome {
+  #settle(one: Held, { fault, accelerator, made }: Verification, from: string | undefined): PoolOutcome {
+    const { entry, height } = one
     if (fault !== undefined && isNeverValid(fault.code)) this.#refused.set(entry.id, fault)
-    const hasMoved = this.#chain.state() !== state
-    const refused = fault ?? this.#known(entry.id) ?? (hasMoved ? this.#refusal(entry) : undefined)
-    if (refused === undefined) this.#take(accelerator === 'right' ? entry : { ...entry, accelerator: made })
+    const hasMoved = this.#chain.height() !== height
+    const refused = fault ?? (hasMoved ? this.#refusal(entry) : undefined)
+    if (refused === undefined)
+      this.#take(one, accelerator === 'right' ? entry : { ...entry, accelerator: made })
     const outcome = refused ?? TAKEN
     if (accelerator !== 'wrong') return outcome
     if (from !== undefined) this.#budget.take(from, WRONG_ACCELERATOR_TRANSACTIONS, this.#clock.monotonic())
     return { ...outcome, hasWrongAccelerator: true }
   }
 
-  #leave(entries: readonly Arriving[]): void {
-    for (const { entry } of entries) {
-      this.#arriving.delete(entry.id)
-      this.#arrivingBytes -= entry.bytes.length
-      this.#elections.countArriving(entry, -1)
-      if (!this.#entries.has(entry.id)) this.#count(entry, -1)
+  #leave(entries: readonly Held[]): void {
+    for (const one of entries) {
+      one.isArriving = false
+      this.#arriving -= 1
+      this.#arrivingBytes -= one.entry.bytes.length
+      this.#elections.countArriving(one.entry, -1)
+      if (one.link === undefined) this.#forget(one)
     }
   }
 
@@ -286,22 +294,29 @@ export class Pool {
     return checked.error
   }
 
-  #take(entry: PoolEntry): void {
-    assert(!this.#entries.has(entry.id), 'a transaction waits once')
-    this.#entries.set(entry.id, entry)
-    this.#elections.add(entry)
+  #take(one: Held, entry: PoolEntry): void {
+    assert(one.link === undefined, 'a transaction waits once')
+    one.entry = entry
+    one.link = this.#elections.add(entry)
+    this.#waiting += 1
     this.#bytes += entry.bytes.length
     for (const listener of this.#listeners) listener(entry)
   }
 
   #remove(id: string): void {
-    const entry = this.#entries.get(id)
-    if (entry === undefined) return
-    this.#entries.delete(id)
-    this.#elections.remove(entry)
-    this.#bytes -= entry.bytes.length
+    const one = this.#held.get(id)
+    if (one?.link === undefined) return
+    this.#elections.remove(one.link)
+    one.link = undefined
+    this.#waiting -= 1
+    this.#bytes -= one.entry.bytes.length
     assert(this.#bytes >= 0, 'the pool counts its bytes')
-    if (!this.#arriving.has(id)) this.#count(entry, -1)
+    if (!one.isArriving) this.#forget(one)
+  }
+
+  #forget({ entry }: Held): void {
+    this.#held.delete(entry.id)
+    this.#count(entry, -1)
   }
 
   /** Counts a transaction that waits or is being verified, for the limits of slots and elections. */
@@ -320,45 +335,14 @@ export class Pool {
     const { transactions } = committed.block
     for (const { id } of transactions) this.#remove(id)
     this.#elections.served(new Set(transactions.map(({ transaction }) => electionIn(transaction))))
-    const phases = new Map<string, string | undefined>()
-    for (const { id, transaction } of [...this.#entries.values()]) {
-      if (transaction.kind === 'ballot') {
-        const { uuid } = transaction.ballot
-        if (!phases.has(uuid)) phases.set(uuid, electionRecord(committed.state, uuid)?.phase)
-        const phase = phases.get(uuid)
-        if (phase !== 'open' && phase !== 'frozen') this.#remove(id)
-      } else if (!this.#check(transaction).ok) {
-        this.#remove(id)
-      }
+    const takesBallots = (uuid: string): boolean => {
+      const phase = electionRecord(committed.state, uuid)?.phase
+      return phase === 'open' || phase === 'frozen'
     }
+    for (const { id, transaction } of this.#elections.doubtful(takesBallots))
+      if (transaction.kind === 'ballot' || !this.#check(transaction).ok) this.#remove(id)
   }
 }
 
 const BUSY: PoolOutcome = { code: 'busy', detail: 'the pool, or the share of this election, is full' }
 const TAKEN: PoolOutcome = { code: 'accepted', detail: 'waiting for a block' }
-const KNOWN: PoolOutcome = { code: 'known', detail: 'waiting for a block' }
-
-/** An outcome that is clear at once, a transaction that is being verified, or another copy of one. */
-type Received = PoolOutcome | Arriving | { readonly repeats: Arriving }
-
-async function outcomesOf(received: readonly Received[]): Promise<readonly PoolOutcome[]> {
-  const verifying = received.map((one) => ('repeats' in one ? one.repeats : 'entry' in one ? one : undefined))
-  await Promise.all(new Set(verifying.map((one) => one?.settled)))
-  return received.map((one, i) => {
-    if ('code' in one) return one
-    const outcome = verifying[i]?.outcome
-    assert(outcome !== undefined, 'a verified transaction has an outcome')
-    return 'repeats' in one && outcome.code === 'accepted' ? KNOWN : outcome
-  })
-}
-
-/** A transaction whose proofs are being verified. */
-interface Arriving {
-  entry: PoolEntry
-  /** The head's state when the ledger's cheap checks passed. */
-  readonly state: State
-  /** Set when the verification begins; resolves when it is over. */
-  settled: Promise<void> | undefined
-  /** Set when the verification is over. */
-  outcome: PoolOutcome | undefined
-}

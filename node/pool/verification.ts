@@ -25,7 +25,7 @@ export interface Verifying<T> {
   readonly done: Promise<readonly Verification[]>
 }
 
-/** Verifies the transactions that are not known to be valid: ballots in batches, others one after the other. The chain remembers the valid ones. */
+/** Verifies the transactions that are not known to be valid: ballots in batches, others one after the other. The chain remembers those others that are valid; ballots it finds in the pool. */
 export function verifyEntries<T extends { readonly entry: PoolEntry }>(
   all: readonly T[],
   dependencies: VerificationDependencies,
@@ -82,9 +82,8 @@ async function verifyBallots(
   }
   const outcomes = await verifier.verify(jobs, 'normal')
   if (outcomes === 'busy') return entries.map(() => BUSY)
-  return outcomes.map((outcome, index) => {
+  return outcomes.map((outcome) => {
     const { verdict } = outcome
-    if (verdict.ok) chain.rememberVerified(jobs[index]!.id)
     if (verdict.ok) return outcome
     const { code, detail } = verdict.error
     return { ...outcome, fault: { code: 'ballot-invalid', detail: `${code}: ${detail}` } }

@@ -1,0 +1,34 @@
+/** A transaction on its way through the pool, and the outcomes that its senders get. */
+import { assert } from '../../base/index.ts'
+import type { PoolEntry, PoolOutcome } from './entry.ts'
+import type { Link } from './line.ts'
+
+/** A transaction that is being verified, waits for a block, or for a moment both. */
+export interface Held {
+  entry: PoolEntry
+  /** The head's height when the ledger's cheap checks passed. */
+  readonly height: number
+  isArriving: boolean
+  /** Its place in the line of its election, while it waits for a block. */
+  link: Link<PoolEntry> | undefined
+  /** Set when the verification begins; resolves when it is over. */
+  settled: Promise<void> | undefined
+  /** Set when the verification is over. */
+  outcome: PoolOutcome | undefined
+}
+
+/** An outcome that is clear at once, a transaction that is being verified, or another copy of one. */
+export type Received = PoolOutcome | Held | { readonly repeats: Held }
+
+export const KNOWN: PoolOutcome = { code: 'known', detail: 'waiting for a block' }
+
+export async function outcomesOf(received: readonly Received[]): Promise<readonly PoolOutcome[]> {
+  const verifying = received.map((one) => ('repeats' in one ? one.repeats : 'entry' in one ? one : undefined))
+  await Promise.all(new Set(verifying.map((one) => one?.settled)))
+  return received.map((one, i) => {
+    if ('code' in one) return one
+    const outcome = verifying[i]?.outcome
+    assert(outcome !== undefined, 'a verified transaction has an outcome')
+    return 'repeats' in one && outcome.code === 'accepted' ? KNOWN : outcome
+  })
+}

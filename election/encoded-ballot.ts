@@ -14,6 +14,8 @@ import type { Ballot, Election } from './types.ts'
 /** A scalar whose highest byte is below that of the order is reduced. Fewer than one in 2^120 reduced scalars have a higher one. */
 const ORDER_TOP = Number(ORDER >> 248n)
 const TOP_AT = 31
+/** The credential that is being searched for. A new array for each would take as long as the search. */
+const SOUGHT: Uint8Array = new Uint8Array(POINT_BYTES)
 
 export class EncodedBallot implements Ballot {
   readonly #election: Election
@@ -76,9 +78,11 @@ export class EncodedBallot implements Ballot {
     return this.#id
   }
 
-  /** Alpha and beta of all choices, one after the other. */
+  /** Alpha and beta of all choices, one after the other. Callers must not change them. */
   choicePoints(): Uint8Array {
     const { choices } = ballotPlan(this.#election)
+    const first = this.#at + choices[0]!.at
+    if (choices.length === 1) return this.#bytes.subarray(first, first + 2 * POINT_BYTES)
     const points = new Uint8Array(choices.length * 2 * POINT_BYTES)
     for (const [i, { at }] of choices.entries()) {
       const from = this.#at + at
@@ -92,10 +96,10 @@ export class EncodedBallot implements Ballot {
     const { choices, points } = ballotPlan(this.#election)
     if (accelerator.length !== points * COORDINATES_BYTES) return undefined
     const [first, last] = [choices[0]!.place, choices.at(-1)!.place]
-    const range = (from: number, to: number): Uint8Array =>
-      accelerator.subarray(from * COORDINATES_BYTES, (to + 2) * COORDINATES_BYTES)
     const areNeighbours = last - first === 2 * (choices.length - 1)
-    return areNeighbours ? range(first, last) : concatAll(choices.map(({ place }) => range(place, place)))
+    return areNeighbours
+      ? eighthsIn(accelerator, first, last)
+      : concatAll(choices.map(({ place }) => eighthsIn(accelerator, place, place)))
   }
 
   /** Returns what `find` returns for this roll and the credential. Remembers it, because a search in a long roll waits for the memory. */
@@ -104,7 +108,8 @@ export class EncodedBallot implements Ballot {
     find: (roll: R, credential: Uint8Array) => number | undefined,
   ): number | undefined {
     if (this.#roll !== roll) {
-      this.#place = find(roll, this.credential)
+      for (let i = 0; i < POINT_BYTES; i++) SOUGHT[i] = this.#bytes[this.#at + CREDENTIAL_AT + i]!
+      this.#place = find(roll, SOUGHT)
       this.#roll = roll
     }
     return this.#place
@@ -114,6 +119,11 @@ export class EncodedBallot implements Ballot {
     this.#decoded ??= unwrap(decodeBallot(this.#bytes.subarray(this.#at)))
     return this.#decoded
   }
+}
+
+/** The part of an accelerator for the choices from one place to another. */
+function eighthsIn(accelerator: Uint8Array, from: number, to: number): Uint8Array {
+  return accelerator.subarray(from * COORDINATES_BYTES, (to + 2) * COORDINATES_BYTES)
 }
 
 /** The uuid that was read last. Most ballots are for the same election as the one before, and comparing bytes is faster than decoding them. */

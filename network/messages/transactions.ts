@@ -1,15 +1,11 @@
 /** Messages for transactions on their way into a block: batches (gossip `transactions`, request `submit`), outcomes, and requests by id. */
-import { utf8 } from '../../base/index.ts'
+import { ok, remembered, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
+import { batchParts, type OfferedTransaction } from './batch-parts.ts'
 import { type Message, message } from './message.ts'
 
-/** A transaction, with data beside it that speeds up its verification. These data are not part of the transaction. */
-export interface OfferedTransaction {
-  readonly bytes: Uint8Array
-  /** The accelerator, if the transaction is a ballot. */
-  readonly accelerator?: Uint8Array | undefined
-}
+export type { OfferedTransaction }
 
 const ACCELERATOR: ssz.Schema<Uint8Array | undefined> = ssz.converted(
   ssz.bytesUpTo(limits.MAX_ACCELERATOR_BYTES),
@@ -32,7 +28,10 @@ export const BATCH: Message<readonly OfferedTransaction[]> = message(
   limits.MAX_BATCH_BYTES,
 )
 export const encodeTransactionBatch: ssz.Encode<readonly OfferedTransaction[]> = BATCH.encode
-export const decodeTransactionBatch: ssz.Decode<readonly OfferedTransaction[]> = BATCH.decode
+export const decodeTransactionBatch: ssz.Decode<readonly OfferedTransaction[]> = (bytes) => {
+  const parts = batchParts(bytes)
+  return parts === undefined ? BATCH.decode(bytes) : ok(parts)
+}
 
 /**
  * Request of `transactions` and `offered`: ids of 32 bytes each. The response of `transactions` has one chunk, an encoded transaction, for each id that the
@@ -52,16 +51,16 @@ export interface SubmitOutcome {
   readonly detail: string
 }
 
+const OUTCOME: ssz.Schema<SubmitOutcome> = ssz.container({
+  code: ssz.textUpTo(limits.MAX_CODE_BYTES),
+  detail: ssz.converted(ssz.textUpTo(limits.MAX_DETAIL_BYTES), cutText, (detail) => detail),
+})
+
 /** Response of `submit`: one chunk with an outcome for each transaction, in order. */
 export const OUTCOMES: Message<readonly SubmitOutcome[]> = message(
   'list of outcomes',
-  ssz.listOf(
-    ssz.container<SubmitOutcome>({
-      code: ssz.textUpTo(limits.MAX_CODE_BYTES),
-      detail: ssz.converted(ssz.textUpTo(limits.MAX_DETAIL_BYTES), cutText, (detail) => detail),
-    }),
-    limits.MAX_BATCH_TRANSACTIONS,
-  ),
+  // Nearly all outcomes are the same object, whose texts are then converted once.
+  ssz.listOf({ ...OUTCOME, toSsz: remembered(OUTCOME.toSsz) }, limits.MAX_BATCH_TRANSACTIONS),
 )
 export const encodeOutcomes: ssz.Encode<readonly SubmitOutcome[]> = OUTCOMES.encode
 export const decodeOutcomes: ssz.Decode<readonly SubmitOutcome[]> = OUTCOMES.decode

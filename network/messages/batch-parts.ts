@@ -1,0 +1,44 @@
+/**
+ * Reads a batch of transactions without the SSZ library, which would encode it again to see that it is canonical. Every ballot reaches a node in a batch, so this
+ * time counts. The bytes are a list of offsets, followed by the records; a record has two offsets, the transaction and its accelerator.
+ */
+import * as limits from '../limits.ts'
+
+/** A transaction, with data beside it that speeds up its verification. These data are not part of the transaction. */
+export interface OfferedTransaction {
+  readonly bytes: Uint8Array
+  /** The accelerator, if the transaction is a ballot. */
+  readonly accelerator?: Uint8Array | undefined
+}
+
+const OFFSET_BYTES = 4
+const RECORD_HEAD_BYTES: number = 2 * OFFSET_BYTES
+
+/** The transactions as views of the message. Undefined if it is empty or malformed; the library then says which. */
+export function batchParts(message: Uint8Array): readonly OfferedTransaction[] | undefined {
+  const { buffer, byteOffset, length } = message
+  if (length < OFFSET_BYTES || length > limits.MAX_BATCH_BYTES) return undefined
+  const view = new DataView(buffer, byteOffset, length)
+  let from = view.getUint32(0, true)
+  const count = from / OFFSET_BYTES
+  if (!Number.isInteger(count) || count === 0 || count > limits.MAX_BATCH_TRANSACTIONS || from > length)
+    return undefined
+  const all: OfferedTransaction[] = []
+  for (let next = 1; next <= count; next++) {
+    const to = next === count ? length : view.getUint32(next * OFFSET_BYTES, true)
+    const first = from + RECORD_HEAD_BYTES
+    if (first > to || to > length || view.getUint32(from, true) !== RECORD_HEAD_BYTES) return undefined
+    const middle = from + view.getUint32(from + OFFSET_BYTES, true)
+    if (middle < first || middle > to) return undefined
+    if (middle - first > limits.MAX_TRANSACTION_BYTES || to - middle > limits.MAX_ACCELERATOR_BYTES)
+      return undefined
+    const bytes = new Uint8Array(buffer, byteOffset + first, middle - first)
+    all.push(
+      to === middle
+        ? { bytes }
+        : { bytes, accelerator: new Uint8Array(buffer, byteOffset + middle, to - middle) },
+    )
+    from = to
+  }
+  return all
+}

@@ -19,9 +19,11 @@ export function fastestKernel(wide?: WideKernel): Arithmetic | undefined {
   return chosen
 }
 
-/** A new instance of a build; undefined if it does not run here. */
+/** A new instance of a build; undefined if it does not run here, or if its `combine` is wrong. */
 export function createKernel(build: KernelKind | WideKernel): Arithmetic | undefined {
-  const [functions, commit] = typeof build === 'string' ? [build] : [build.functions, build.commit]
+  const [functions, wide] = typeof build === 'string' ? [build] : [build.functions, build]
   const memory = createKernelMemory(functions)
-  return memory && createKernelArithmetic(memory, commit)
+  return memory && wide?.combinesRightly(memory) !== false
+    ? createKernelArithmetic(memory, wide?.commit)
+    : undefined
 }

@@ -36,7 +36,7 @@ export function commitWide(
   return areGood
 }
 
-function combine(memory: KernelMemory, numbers: readonly number[]): void {
+export function combine(memory: KernelMemory, numbers: readonly number[]): void {
   assert(memory.functions.combine !== undefined, 'this is the wide kernel')
   const list = memory.put(new Uint8Array(Uint32Array.from(numbers).buffer))
   memory.functions.combine(list, numbers.length / COMBINATION_NUMBERS)

@@ -4,11 +4,13 @@
  */
 import type { WideFunctions } from './kinds.ts'
 import { commitWide } from './wide-commitments.ts'
+import { combinesRightly } from './wide-self-test.ts'
 
-/** `commit` comes with the functions, so that pages do not load its code. */
+/** `commit` and its self-test come with the functions, so that pages do not load their code. */
 export interface WideKernel {
   readonly functions: WideFunctions
   readonly commit: typeof commitWide
+  readonly combinesRightly: typeof combinesRightly
 }
 
 export const WIDE_KERNEL_FILE = 'wide-kernel.linux-x64.node'
@@ -27,5 +29,5 @@ export function loadWideKernel(path?: string): WideKernel | undefined {
     return undefined
   }
   const functions = addon.exports as WideFunctions
-  return 'combine' in addon.exports ? { functions, commit: commitWide } : undefined
+  return 'combine' in addon.exports ? { functions, commit: commitWide, combinesRightly } : undefined
 }

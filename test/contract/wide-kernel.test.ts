@@ -2,12 +2,15 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { bigEndian, concatAll } from '../../base/index.ts'
+import { bigEndian, concatAll, sha256Hex, toBigEndian } from '../../base/index.ts'
+import { writeCoordinates } from '../../crypto/group.ts'
 import { encodePoint, GENERATOR, modOrder, ORDER } from '../../crypto/index.ts'
 import { createKernel } from '../../crypto/kernel/fastest.ts'
 import type { WideFunctions } from '../../crypto/kernel/kinds.ts'
 import { createKernelMemory } from '../../crypto/kernel/memory.ts'
+import { combine } from '../../crypto/kernel/wide-commitments.ts'
 import { loadWideKernel } from '../../crypto/kernel/wide-kernel.ts'
+import { COMBINATIONS, RIGHT_COMBINATIONS, SCALARS } from '../../crypto/kernel/wide-self-test.ts'
 import { isSound } from '../../crypto/self-test.ts'
 import { seeded } from '../support/election/builders.ts'
 import { wideKernels } from '../support/kernels.ts'
@@ -16,6 +19,9 @@ import { times } from './arithmetic-suite.ts'
 
 const POINT = 320
 const BYTES = 4096
+
+const encodings = (logarithms: readonly bigint[]): Uint8Array =>
+  concatAll(logarithms.map((k) => encodePoint(times(GENERATOR, modOrder(k)))))
 
 /** Encodings whose limbs of 51 bits are all empty, full or half full. About half of them are points. */
 const EXTREME: readonly Uint8Array[] = Array.from({ length: 3 ** 5 }, (_, number) => {
@@ -102,10 +108,65 @@ for (const [name, kernel] of await wideKernels())
 
     it('fails the self-test if one of the functions that it replaces does nothing', () => {
       assert.ok(isSound(own))
-      for (const run of ['decode', 'readEighths', 'normalise', 'checkSubgroup', 'sumOfMultiples', 'sha256'])
-        assert.ok(!isSound(createKernel({ ...kernel, functions: { ...wide, [run]: () => undefined } })!), run)
+      for (const run of [...FITTING.map(([name]) => name), 'normalise', 'sha256']) {
+        const broken = createKernel({ ...kernel, functions: { ...wide, [run]: () => undefined } })
+        assert.ok(broken === undefined || !isSound(broken), run)
+      }
+    })
+
+    it('combines with the largest and smallest digits, whether or not the multiples of P are shared', () => {
+      const repeated = (byte: number): bigint => bigEndian(new Uint8Array(31).fill(byte))
+      const scalars = [0n, 1n, ORDER - 1n, repeated(0x7f), repeated(0x80), repeated(0xff), repeated(0x88)]
+      for (const count of [15, 16, 19]) {
+        const memory = createKernelMemory(wide)!
+        const points = memory.reserve((2 + count) * POINT)
+        const given = [2n, 3n, 5n, 7n].map((k) => times(GENERATOR, k))
+        memory.functions.readExtended(points, memory.put(writeCoordinates(given)), 4)
+        const places = scalars.map((scalar) => memory.put(toBigEndian(scalar, 32).reverse()))
+        const results = points + 2 * POINT
+        const expected = Array.from({ length: count }, (_, i) => {
+          const [a = 0, b = 0, c = 0, d = 0] = [i, i + 1, 2 * i, 3 * i + 2].map((k) => k % scalars.length)
+          const numbers = [
+            results + i * POINT,
+            points,
+            places[a]!,
+            places[b]!,
+            points + POINT,
+            places[c]!,
+            places[d]!,
+          ]
+          return {
+            numbers,
+            logarithms: [2n * scalars[a]! + 5n * scalars[c]!, 3n * scalars[b]! + 7n * scalars[d]!],
+          }
+        })
+        combine(
+          memory,
+          expected.flatMap(({ numbers }) => numbers),
+        )
+        const encoded = memory.reserve(64 * count)
+        memory.functions.normalise(results, count, memory.reserve(count * POINT))
+        memory.functions.encode(encoded, results, 2 * count)
+        assert.deepEqual(
+          memory.read(encoded, 64 * count),
+          encodings(expected.flatMap(({ logarithms }) => logarithms)),
+        )
+      }
     })
   })
+
+describe('the self-test of the wide kernel', () => {
+  it('expects what BigInt arithmetic gives', () => {
+    const scalar = (number: number): bigint => SCALARS[number % SCALARS.length]!
+    const logarithms = Array.from({ length: COMBINATIONS[0] + COMBINATIONS[1] }, (_, i) =>
+      [0, 1].map((side) => {
+        const q = i < COMBINATIONS[0] ? 1n : scalar(side) + scalar(side + 2)
+        return scalar(i + side) + scalar(i + side + 2) * q
+      }),
+    )
+    assert.equal(sha256Hex(encodings(logarithms.flat())), RIGHT_COMBINATIONS)
+  })
+})
 
 describe('loading the wide kernel', () => {
   it('gives nothing if the file is missing or is no program for this system', () =>

@@ -1,8 +1,11 @@
 /** Computes [a]P + [b]Q in each lane with one run of doublings (Straus 1964). All lanes take the same steps, so digits have fixed places. */
 #include "digits.h"
 #include "pairs.h"
+#include "shared-multiples.h"
 
 enum { WIDTH = 4, LARGEST_DIGIT = 8 };
+/** From this many combinations with the same P on, its shared multiples save more additions than they cost. */
+enum { SHARED_FROM = 16 };
 
 /** One of the two summands: the multiples of its points from 0 on, and its scalars. */
 typedef struct {
@@ -38,7 +41,16 @@ static void add_digit(Point *total, const Term *term, int from) {
   add_addend(total, &chosen);
 }
 
+static bool have_same_p(const Combination *list, size_t count) {
+  for (size_t i = 1; i < count; i++)
+    if (list[i].p != list[0].p) return false;
+  return true;
+}
+
 void wide_combine(uint8_t *memory, const Combination *list, size_t count) {
+  SharedMultiples shared;
+  bool is_shared = count >= SHARED_FROM && have_same_p(list, count);
+  if (is_shared) prepare_shared(&shared, memory + list[0].p);
   for (size_t from = 0; from < count; from += PAIRS) {
     Term first, second;
     Pairs out, p, q;
@@ -48,15 +60,16 @@ void wide_combine(uint8_t *memory, const Combination *list, size_t count) {
       p.at[i] = memory + one->p;
       q.at[i] = memory + one->q;
       for (int side = 0; side < 2; side++) {
-        first.scalars[2 * i + side] = biased(memory + one->a[side], WIDTH);
+        first.scalars[2 * i + side] = biased(memory + one->a[side], is_shared ? SHARED_WIDTH : WIDTH);
         second.scalars[2 * i + side] = biased(memory + one->b[side], WIDTH);
       }
     }
-    prepare_multiples(&first, &p);
+    if (!is_shared) prepare_multiples(&first, &p);
     prepare_multiples(&second, &q);
     Point total = neutral();
     for (int bit = 256 - WIDTH; bit >= 0; bit -= WIDTH) {
-      add_digit(&total, &first, bit);
+      if (!is_shared) add_digit(&total, &first, bit);
+      else if (bit % SHARED_WIDTH == 0) add_shared_digit(&total, &shared, first.scalars, bit);
       add_digit(&total, &second, bit);
       if (bit > 0) double_repeatedly(&total, WIDTH);
     }

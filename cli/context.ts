@@ -1,4 +1,5 @@
 /** What a command gets from the process that runs it. */
+import type { AuditThreads } from '../office/audit/audit-threads.ts'
 import type { Desk } from '../office/desk.ts'
 import type { Screen } from './operating/screen.ts'
 import type { Output } from './output.ts'
@@ -19,6 +20,8 @@ export interface Surroundings extends Pick<Desk, 'signal'> {
   readonly scryptN?: number
   /** Calls `act` at each SIGHUP, which tells a daemon that its settings changed. Undefined on systems without signals. */
   readonly onHangUp?: (act: () => void) => void
+  /** Threads that were started for `audit` before its options were parsed. */
+  readonly auditThreads?: AuditThreads
   readonly version: string
   /** The command line that runs this program again: the executable and its first arguments. */
   readonly self: readonly string[]

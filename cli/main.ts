@@ -17,7 +17,14 @@ function version(): string {
 
 const [first, ...others] = process.argv.slice(2)
 if ((first === '--version' || first === '-V') && others.length === 0) print(`${version()}\n`)
-else void import('./process.ts').then(({ runProcess }) => runProcess(version()))
+else void run()
+
+async function run(): Promise<void> {
+  const threads =
+    first === 'audit' ? (await import('./auditing/head-start.ts')).startEarly(others) : undefined
+  const { runProcess } = await import('./process.ts')
+  await runProcess(version(), threads)
+}
 
 /** Writes a line without the streams of Node.js, which take longer to load than the rest. */
 function print(line: string): void {

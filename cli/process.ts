@@ -1,5 +1,6 @@
 /** Connects a run of the command line to this process. */
 import { isatty } from 'node:tty'
+import type { AuditThreads } from '../office/audit/audit-threads.ts'
 import { createScreen } from './operating/screen.ts'
 import { runCommandLine } from './run.ts'
 import { createTerminal } from './terminal.ts'
@@ -34,7 +35,7 @@ function onHangUp(act: () => void): void {
 }
 
 /** Runs the command line of this process, and ends it. */
-export async function runProcess(version: string): Promise<void> {
+export async function runProcess(version: string, auditThreads?: AuditThreads): Promise<void> {
   /** Rejects with the first error that no code caught, rejected promises included. That ends the run, which prints the error. */
   const uncaught = new Promise<never>((_resolve, reject) => {
     process.on('uncaughtException', reject)
@@ -60,6 +61,7 @@ export async function runProcess(version: string): Promise<void> {
     uncaught,
     self: [process.execPath, ...process.execArgv, process.argv[1] ?? ''],
     version,
+    ...(auditThreads && { auditThreads }),
   })
   // Exit only after all output is written, and even if something is still open.
   process.stdout.write('', () => process.stderr.write('', () => process.exit(exitCode)))

@@ -1,10 +1,10 @@
 /** Recounts an archive and checks every proof in it, offline. The code for this is loaded while threads start and the file is read. */
 import { statSync } from 'node:fs'
-import { setFlagsFromString } from 'node:v8'
 import type { Desk } from '../desk.ts'
 import { readInput, requireFree } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
-import { sharedBytes, startAuditThreads } from './audit-threads.ts'
+import { type AuditThreads, sharedBytes, startAuditThreads, threadsFor } from './audit-threads.ts'
+import { compileLate } from './compile-late.ts'
 import { openShared, sourceOfShared } from './file-source.ts'
 import type { TimedAudit } from './timed-audit.ts'
 
@@ -18,13 +18,22 @@ export interface AuditOptions {
 /** Archives up to this size are read whole, which is faster. Of a larger one, each thread reads only the parts that it needs. */
 const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
 
-export async function auditFile(file: string, options: AuditOptions, desk: Desk): Promise<TimedAudit> {
+/** Uses the threads that were `started` beforehand if they are as many as it needs, and otherwise stops them. */
+export async function auditFile(
+  file: string,
+  options: AuditOptions,
+  desk: Desk,
+  started?: AuditThreads,
+): Promise<TimedAudit> {
   const { html, hints } = options
   if (html !== undefined) await requireFree(html)
   const helping = hints === undefined ? undefined : await openShared(hints)
   const about = statSync(file, { throwIfNoEntry: false })
   const isLarge = about?.isFile() === true && about.size > READ_WHOLE_BYTES
-  const threads = startAuditThreads(about?.size ?? 0, options.threads)
+  const size = about?.size ?? 0
+  const threads =
+    started?.count === threadsFor(size, options.threads) ? started : startAuditThreads(size, options.threads)
+  if (threads !== started) started?.stop()
   const allocate = threads.count > 0 ? sharedBytes : undefined
   const [archive, { timedAudit }] = await Promise.all([
     isLarge ? openShared(file) : readInput(file, ARCHIVE_BYTES_MAX, allocate),
@@ -33,7 +42,8 @@ export async function auditFile(file: string, options: AuditOptions, desk: Desk)
     threads.stop()
     throw error
   })
-  compileLate()
+  // Other threads do this when they have started.
+  if (threads.count === 0) compileLate()
   // The size of a pipe is unknown until it is read, so its threads start only now.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads
   const audit = await timedAudit(archive, desk, late, undefined, helping)
@@ -43,9 +53,4 @@ export async function auditFile(file: string, options: AuditOptions, desk: Desk)
     desk.progress(`the report is in ${html}; open or print it in any browser`)
   }
   return audit
-}
-
-/** Delays optimisation in a process that does one task and ends. Call it once, before the task. */
-export function compileLate(): void {
-  if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1000000')
 }

@@ -25,9 +25,13 @@ export interface AuditThreads {
   stop(): void
 }
 
-/** Starts threads if the archive is large enough. `cores` includes the one of this thread. */
-export function startAuditThreads(archiveBytes: number, cores: number = DEFAULT_THREADS): AuditThreads {
-  const count = archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
+/** The number of other threads that an archive is worth. `cores` includes the one of this thread. */
+export function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS): number {
+  return archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
+}
+
+export function startAuditThreads(archiveBytes: number, cores?: number): AuditThreads {
+  const count = threadsFor(archiveBytes, cores)
   const workers = Array.from({ length: count }, () => startThread('audit-worker', import.meta.url))
   const ended = workers.map((worker) => {
     return new Promise((resolve) => {

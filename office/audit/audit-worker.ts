@@ -4,11 +4,13 @@ import { assert } from '../../base/index.ts'
 import { arithmetic } from '../../crypto/index.ts'
 import { createHintMaker, findBadCredential, rollAt } from '../../election/audit/index.ts'
 import { type Answer, type AuditTask, type MadeHints, nextBallots, type Order } from './audit-task.ts'
+import { compileLate } from './compile-late.ts'
 import { sourceOfShared } from './file-source.ts'
 import { examinerOf } from './task-examiner.ts'
 
 const port = parentPort
 assert(port !== null, 'this file is run as a thread')
+compileLate()
 // Prepare and test the arithmetic while the main thread is still opening the archive.
 arithmetic()
 const tell = (answer: Answer): void => port.postMessage(answer)

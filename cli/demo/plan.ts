@@ -75,11 +75,11 @@ export function slownessOf(elapsedMs: number, withCoreMs: number): number {
 }
 
 /** The time for agreement, gossip and polling, even if there are only few ballots. */
-const BASE_MS = 6000
+const BASE_MS = 5000
 /** The margin over the estimate, because the machine also does other work. */
 const SAFETY = 2.5
 /** Processor time of a daemon in one step of the key ceremony, without its multiplications: a few blocks. */
-const CEREMONY_STEP_MS = 300
+const CEREMONY_STEP_MS = 150
 /** Multiplications for one dealing on each validator, without those for its points: signatures, and the shares that are opened. */
 const DEALING_MULTIPLICATIONS = 20
 /** The margin for dealings. It is smaller, because their multiplications are counted and not estimated. */
@@ -87,7 +87,7 @@ const DEALING_SAFETY = 1.5
 /** The time to check one entry of the roll, on each validator. */
 const PREPARE_VOTER_MS = 3
 /** The time for the draft, and for everything else before the ceremony and the roll. */
-const DRAFT_MS = 2000
+const DRAFT_MS = 1000
 
 export interface DemoSize {
   readonly validators: number

@@ -63,17 +63,17 @@ export async function awaitNetwork(
   stage: Pick<Stage, 'context' | 'connection' | 'testnet'>,
 ): Promise<number> {
   const { context, testnet } = stage
-  for (const node of testnet.nodes) await reachHeight(stage, node, 1)
-  const [first] = testnet.nodes
+  const [first, ...others] = testnet.nodes
   if (first === undefined) return 1
   // Measure from the start of one height to the start of a later one. An idle network makes a block at each heartbeat.
-  const height = await reachHeight(stage, first, (await reachHeight(stage, first, 1)) + 1)
+  const height = await reachHeight(stage, first, (await reachHeight(stage, first, 0)) + 1)
   const start = performance.now()
   const reached = await reachHeight(stage, first, height + PACE_BLOCKS)
   const expected = (reached - height) * testnet.genesis.parameters.heartbeatMs
   const slowness = Math.min(SLOWNESS_MAX, Math.max(1, (performance.now() - start) / expected))
+  for (const node of others) await reachHeight(stage, node, 1)
   context.progress(
-    `network: ${testnet.nodes.length} validators finalise blocks${slowness < 1.5 ? '' : `, ${slowness.toFixed(1)} times slower than they should`}`,
+    `network: ${others.length === 0 ? '1 validator finalises' : `${testnet.nodes.length} validators finalise`} blocks${slowness < 1.5 ? '' : `, ${slowness.toFixed(1)} times slower than they should`}`,
   )
   return slowness
 }

@@ -142,15 +142,15 @@ describe("a demo's times", () => {
   const size = { validators: 4, voters: 25, ballots: 30, cores: 2 }
   const cost = { createMs: 20, verifyMs: 40, multiplyMs: 0.5, slowness: 1 }
 
-  it('stay well under a minute with the defaults on two cores', () => {
-    const { opensInMs, openForMs } = planTimes(size, cost)
-    assert.ok(opensInMs + openForMs < 30_000)
+  it('leave a third of 20 s for the rest with the defaults on two quiet cores', () => {
+    const { opensInMs, openForMs } = planTimes(size, { ...cost, createMs: 3, verifyMs: 2, multiplyMs: 0.3 })
+    assert.ok(opensInMs + openForMs < (2 / 3) * 20_000)
   })
 
   it('give each step of the key ceremony the time that it is expected to take, with room to spare', () => {
     for (const validators of [1, 4, 7, 32]) {
-      // A model of its own: a daemon has 300 ms of a core to do a step, and a dealing has two points a share to be checked.
-      const step = (300 * validators) / Math.min(2, validators)
+      // A model of its own: a daemon has 150 ms of a core to do a step, and a dealing has two points a share to be checked.
+      const step = (150 * validators) / Math.min(2, validators)
       const dealings = (validators ** 2 * 2 * validators * cost.multiplyMs) / Math.min(2, validators)
       let left = planTimes({ ...size, validators }, cost).opensInMs
       for (const expected of [step, step, step + dealings, step + dealings / 3]) {

@@ -12,8 +12,13 @@ export async function run(report: Report, { ballots }: Options): Promise<void> {
   const { archive, hints } = await madeArchive(ballots)
   const fast = await measured(['audit', archive, '--hints', hints])
   const exact = await measured(['audit', archive])
+  const tenth = await madeArchive(Math.ceil(ballots / 10))
+  const small = await measured(['audit', tenth.archive, '--hints', tenth.hints])
   const note = `${ballots} yes/no ballots, ${availableParallelism()} cores`
   report('audit.exact', exact.seconds, 's', { note })
   report('audit.hints', fast.seconds, 's', { note, against: ['without hints', exact.seconds] })
-  report('audit.memory', fast.peak, 'MB', { note: 'with hints' })
+  report('audit.memory', fast.peak, 'MB', {
+    note: 'with hints',
+    against: ['a tenth of the ballots', small.peak],
+  })
 }

@@ -46,7 +46,7 @@ async function measure(report: Report, name: string): Promise<void> {
     await costsOf(name, small),
     await costsOf(name, factor * small),
   ]
-  // The smallest job is taken off both sizes, as its cost is off both costs. This matters for validators: 7 others are 2.3 times as many as 3.
+  // The smallest job is taken off both sizes, as its cost is off both costs. This matters for validators: 19 others are 19 times as many as one.
   const larger = (factor * small - smallest) / (small - smallest)
   const steady: string[] = []
   for (const [cost, whole] of after) {

@@ -1,16 +1,20 @@
 /**
- * How soon commands are done that do little: one that only prints its version, and two that ask a daemon on this machine. Each run is a new process. `node -e 0` runs in
+ * How soon commands are done that do little: one that only prints its version, and two that ask a daemon on this machine; and how long the demo takes. Each run is a new process. `node -e 0` runs in
  * turn with them, so the difference is what psephos adds.
  */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
+import { inTemporaryDirectory } from '../test/support/temporary-directory.ts'
 import { PSEPHOS, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
+import { measured } from './measured.ts'
 import { median, type Options, type Report } from './report.ts'
 
 const ROUNDS = 15
+const DEMOS = 3
+const DEMO_GOAL_S = 20
 
-/** Prints `start.version`, `start.status` and `start.show`. */
+/** Prints `start.version`, `start.status`, `start.show` and `start.demo`. */
 export async function run(report: Report, _: Options): Promise<void> {
   await withNetwork({ validators: 4, spare: 1 }, (network) =>
     withDaemons(network, async () => {
@@ -36,4 +40,11 @@ export async function run(report: Report, _: Options): Promise<void> {
         })
     }),
   )
+  const demos: number[] = []
+  for (let round = 0; round < DEMOS; round++)
+    demos.push((await inTemporaryDirectory((out) => measured(['demo', '--out', out]))).seconds)
+  report('start.demo', median(demos), 's', {
+    against: ['the goal', DEMO_GOAL_S],
+    note: `median of ${DEMOS}; the slowest ${Math.max(...demos).toFixed(1)} s`,
+  })
 }

@@ -49,7 +49,7 @@ export const SETTINGS: Readonly<Record<string, Setting>> = {
   },
   validators: {
     what: 'daemons without work in a network with many validators',
-    ...{ unit: 'validators', sizes: [1, 4, 2], hold: (validators, _, note) => holdBlocks(validators, note) },
+    ...{ unit: 'validators', sizes: [1, 2], hold: (validators, _, note) => holdBlocks(validators, note) },
   },
   counts: {
     what: 'counting rankings in a spreadsheet by several methods',

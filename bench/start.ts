@@ -7,7 +7,6 @@ import { promisify } from 'node:util'
 import { inTemporaryDirectory } from '../test/support/temporary-directory.ts'
 import { PSEPHOS, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { measured } from './measured.ts'
 import { median, type Options, type Report } from './report.ts'
 
 const ROUNDS = 15
@@ -28,11 +27,7 @@ export async function run(report: Report, _: Options): Promise<void> {
       const times: Record<keyof typeof commands, number[]> = { node: [], version: [], status: [], show: [] }
       const names = Object.keys(commands) as (keyof typeof commands)[]
       for (let round = 0; round < ROUNDS; round++)
-        for (const name of names) {
-          const start = performance.now()
-          await promisify(execFile)(process.execPath, commands[name])
-          times[name].push(performance.now() - start)
-        }
+        for (const name of names) times[name].push(await timed(commands[name]))
       for (const name of names.slice(1))
         report(`start.${name}`, median(times[name]), 'ms', {
           against: ['node -e 0', median(times.node)],
@@ -42,9 +37,18 @@ export async function run(report: Report, _: Options): Promise<void> {
   )
   const demos: number[] = []
   for (let round = 0; round < DEMOS; round++)
-    demos.push((await inTemporaryDirectory((out) => measured(['demo', '--out', out]))).seconds)
+    demos.push(
+      (await inTemporaryDirectory((out) => timed([...PSEPHOS.slice(1), 'demo', '--out', out]))) / 1000,
+    )
   report('start.demo', median(demos), 's', {
     against: ['the goal', DEMO_GOAL_S],
     note: `median of ${DEMOS}; the slowest ${Math.max(...demos).toFixed(1)} s`,
   })
+}
+
+/** Runs Node.js with these arguments, and returns how many milliseconds that took. */
+async function timed(args: readonly string[]): Promise<number> {
+  const start = performance.now()
+  await promisify(execFile)(process.execPath, args)
+  return performance.now() - start
 }

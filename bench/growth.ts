@@ -9,6 +9,7 @@ import { inTemporaryDirectory } from '../test/support/temporary-directory.ts'
 import { SETTINGS } from './growth/settings.ts'
 import { createReport, progress, type Report } from './report.ts'
 
+const FACTOR = 10
 /** A cost grows faster than the job if its ratio is this many times that of the sizes. Measurements differ by some percent. */
 const TOLERANCE = 1.2
 /** What is measured, its unit, and the smallest growth that is more than chance. */
@@ -40,14 +41,14 @@ function help(unknown: string): void {
 
 async function measure(report: Report, name: string): Promise<void> {
   const { unit, sizes } = SETTINGS[name]!
-  const [smallest, small, factor = 10] = sizes
+  const [smallest, small] = sizes
   const [start, before, after] = [
     await costsOf(name, smallest),
     await costsOf(name, small),
-    await costsOf(name, factor * small),
+    await costsOf(name, FACTOR * small),
   ]
   // The smallest job is taken off both sizes, as its cost is off both costs. This matters for validators: 19 others are 19 times as many as one.
-  const larger = (factor * small - smallest) / (small - smallest)
+  const larger = (FACTOR * small - smallest) / (small - smallest)
   const steady: string[] = []
   for (const [cost, whole] of after) {
     const [least = 0, tenth = 0] = [start.get(cost), before.get(cost)]
@@ -58,7 +59,7 @@ async function measure(report: Report, name: string): Promise<void> {
       continue
     }
     const isFaster = value > TOLERANCE * larger * Math.max(reference, chance)
-    const note = `${factor * small} ${unit}; with the start ${Math.round(whole)} ${measure}`
+    const note = `${FACTOR * small} ${unit}; with the start ${Math.round(whole)} ${measure}`
     report(`growth.${name}.${cost}`, value, measure, {
       against: [`${small} ${unit}`, reference],
       note: isFaster ? `${note}; GROWS FASTER THAN THE JOB` : note,

@@ -13,8 +13,8 @@ export type Note = (step: string, used: Partial<Used>) => void
 export interface Setting {
   readonly what: string
   readonly unit: string
-  /** The smallest possible job, a small one, and how many times as large the large one is: by default ten times. */
-  readonly sizes: readonly [smallest: number, small: number, factor?: number]
+  /** The smallest possible job, and a small one. The large one is ten times the small one. */
+  readonly sizes: readonly [smallest: number, small: number]
   readonly hold: (size: number, directory: string, note: Note) => Promise<void>
 }
 

@@ -10,7 +10,7 @@ export function startEarly(args: readonly string[]): AuditThreads | undefined {
   const option = args.findIndex((arg) => arg.startsWith('--threads'))
   if (option >= 0 && args[option + 1] !== String(DEFAULT_THREADS)) return undefined
   try {
-    return startAuditThreads(statSync(args[0] ?? '').size)
+    return startAuditThreads(statSync(args[0] ?? '').size, DEFAULT_THREADS, true)
   } catch {
     // The command says what is wrong with the file.
     return undefined

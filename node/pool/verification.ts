@@ -25,7 +25,7 @@ export interface Verifying<T> {
   readonly done: Promise<readonly Verification[]>
 }
 
-/** Verifies the transactions that are not known to be valid: ballots in batches, others one after the other. The chain remembers those others that are valid; ballots it finds in the pool. */
+/** Verifies the transactions that are not known to be valid: ballots in batches, others one after the other. The chain remembers the others if they are valid, and asks the pool about ballots. */
 export function verifyEntries<T extends { readonly entry: PoolEntry }>(
   all: readonly T[],
   dependencies: VerificationDependencies,

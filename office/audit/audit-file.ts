@@ -32,7 +32,9 @@ export async function auditFile(
   const isLarge = about?.isFile() === true && about.size > READ_WHOLE_BYTES
   const size = about?.size ?? 0
   const threads =
-    started?.count === threadsFor(size, options.threads) ? started : startAuditThreads(size, options.threads)
+    started?.count === threadsFor(size, options.threads)
+      ? started
+      : startAuditThreads(size, options.threads, true)
   if (threads !== started) started?.stop()
   const allocate = threads.count > 0 ? sharedBytes : undefined
   const [archive, { timedAudit }] = await Promise.all([

@@ -30,9 +30,12 @@ export function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS
   return archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
 }
 
-export function startAuditThreads(archiveBytes: number, cores?: number): AuditThreads {
+/** If the process ends after the audit (`isOnlyTask`), the threads call `compileLate`, which applies to all of it. */
+export function startAuditThreads(archiveBytes: number, cores?: number, isOnlyTask = false): AuditThreads {
   const count = threadsFor(archiveBytes, cores)
-  const workers = Array.from({ length: count }, () => startThread('audit-worker', import.meta.url))
+  const workers = Array.from({ length: count }, () =>
+    startThread('audit-worker', import.meta.url, isOnlyTask),
+  )
   const ended = workers.map((worker) => {
     return new Promise((resolve) => {
       worker.on('error', resolve)

@@ -1,5 +1,5 @@
 /** A thread of `psephos audit`: checks its share of the roll, and examines ballots until none are left. Also makes the hints of `psephos export`. */
-import { parentPort } from 'node:worker_threads'
+import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '../../base/index.ts'
 import { arithmetic } from '../../crypto/index.ts'
 import { createHintMaker, findBadCredential, rollAt } from '../../election/audit/index.ts'
@@ -10,7 +10,7 @@ import { examinerOf } from './task-examiner.ts'
 
 const port = parentPort
 assert(port !== null, 'this file is run as a thread')
-compileLate()
+if (workerData === true) compileLate()
 // Prepare and test the arithmetic while the main thread is still opening the archive.
 arithmetic()
 const tell = (answer: Answer): void => port.postMessage(answer)

@@ -1,0 +1,128 @@
+/**
+ * The factor proof: one proof that all factors of a partial decryption are right. docs/protocol.md defines its bytes.
+ *
+ * The challenge of Belenios' own proof (specification 4.20) does not hash the factor. So a trustee can choose a false
+ * factor after the challenge, and that proof still verifies. Here a digest first fixes the key, all alphas and all
+ * factors. It gives a weight of 128 bits to each pair, and one proof of Chaum and Pedersen shows that the weighted sum
+ * of the factors is the same power of the weighted sum of the alphas as the key is of g (the small exponents test of
+ * Bellare, Garay and Rabin 1998).
+ *
+ * A weighted sum can hide a component of small order, so the subgroup of every factor is checked. The key and the
+ * alphas are `Point`s, which are in the subgroup. For an empty tally, the proof only shows knowledge of the key.
+ */
+import { assert, concatAll, toHex, utf8 } from '../base/index.ts'
+import {
+  arithmetic,
+  deriveScalar,
+  encodePoints,
+  GENERATOR,
+  GOOD_POINT,
+  hashToScalar,
+  modOrder,
+  multiplySecret,
+  multiplySecrets,
+  POINT_BYTES,
+  type Point,
+  pointsToHex,
+  pointToHex,
+  type Random,
+  sha256,
+  sha256Hex,
+} from '../crypto/index.ts'
+import { decodeProof, encodeProof } from './compact.ts'
+import { verifySamePower } from './schnorr.ts'
+import type { Election, EncryptedTally, PartialDecryption } from './types.ts'
+
+/** Length of a factor proof: its challenge and its response. */
+export const FACTOR_PROOF_BYTES = 64
+
+const WEIGHT_DIGITS = 32
+
+type Decrypted = Pick<Election, 'fingerprint'>
+type Factors = PartialDecryption['factors']
+
+/** All that a proof is about. The points are encoded, one after the other. */
+interface Statement {
+  readonly alphas: Uint8Array
+  readonly factors: Uint8Array
+  /** In hexadecimal digits. */
+  readonly digest: string
+}
+
+/** Proves that `factors` are the alphas of the tally to the power of `privateKey`, which is in 1..q-1. */
+export function proveFactors(
+  election: Decrypted,
+  tally: EncryptedTally,
+  factors: Factors,
+  privateKey: bigint,
+  random: Random,
+): Uint8Array {
+  assert(privateKey > 0n, 'a private key is not zero')
+  assert(hasShapeOf(tally, factors), 'there is one factor for each ciphertext')
+  const statement = statementOf(election, tally, multiplySecret(GENERATOR, privateKey), factors)
+  const base = weightedSum(statement.alphas, weightsOf(statement))
+  // The nonce also depends on the key and the statement, so that repeated randomness does not reveal the key.
+  const w = deriveScalar(
+    concatAll([random(32), utf8(privateKey.toString(16))]),
+    `factor-nonce|${statement.digest}`,
+  )
+  const challenge = hashToScalar(challengeText(statement, multiplySecrets([[[GENERATOR, w]], [[base, w]]])))
+  return encodeProof({ challenge, response: modOrder(w - privateKey * challenge) })
+}
+
+/** Verifies that every factor is the same power of its alpha as `publicKey` is of g. Takes any factors and any proof. */
+export function verifyFactors(
+  election: Decrypted,
+  tally: EncryptedTally,
+  publicKey: Point,
+  factors: Factors,
+  proof: Uint8Array,
+): boolean {
+  const decoded = proof.length === FACTOR_PROOF_BYTES ? decodeProof(proof) : undefined
+  if (decoded === undefined || !hasShapeOf(tally, factors)) return false
+  const statement = statementOf(election, tally, publicKey, factors)
+  const verdicts = arithmetic().check(statement.factors)
+  if (verdicts.some((verdict) => verdict !== GOOD_POINT)) return false
+  const weights = weightsOf(statement)
+  const base = weightedSum(statement.alphas, weights)
+  const power = weightedSum(statement.factors, weights)
+  return verifySamePower({ key: publicKey, base, power }, decoded, (commitments) =>
+    challengeText(statement, commitments),
+  )
+}
+
+function hasShapeOf({ ciphertexts }: EncryptedTally, factors: Factors): boolean {
+  return (
+    factors.length === ciphertexts.length &&
+    factors.every(
+      (row, i) => row.length === ciphertexts[i]!.length && row.every(({ length }) => length === POINT_BYTES),
+    )
+  )
+}
+
+function statementOf(election: Decrypted, tally: EncryptedTally, key: Point, rows: Factors): Statement {
+  const alphas = encodePoints(tally.ciphertexts.flatMap((row) => row.map(({ alpha }) => alpha)))
+  const factors = concatAll(rows.flat())
+  const lengths = rows.map((row) => row.length).join(',')
+  const head = `factors|${election.fingerprint}|${pointToHex(key)}|${lengths}|`
+  return { alphas, factors, digest: toHex(sha256(concatAll([utf8(head), alphas, factors]))) }
+}
+
+/** Derives one weight for each factor. Each hash gives two. */
+function weightsOf({ factors, digest }: Statement): readonly bigint[] {
+  let hash = ''
+  return Array.from({ length: factors.length / POINT_BYTES }, (_, i) => {
+    if (i % 2 === 0) hash = sha256Hex(`factor-weights|${digest}|${i / 2}`)
+    return BigInt(`0x${i % 2 === 0 ? hash.slice(0, WEIGHT_DIGITS) : hash.slice(WEIGHT_DIGITS)}`)
+  })
+}
+
+function weightedSum(points: Uint8Array, weights: readonly bigint[]): Point {
+  const sum = arithmetic().sumOfMultiples(points, weights)
+  assert(sum !== undefined, 'alphas and checked factors are on the curve')
+  return sum
+}
+
+function challengeText({ digest }: Statement, commitments: readonly Point[]): string {
+  return `factor-proof|${digest}|${pointsToHex(commitments).join(',')}`
+}

@@ -1,11 +1,11 @@
-/** What ran against commit 105071f keeps running: nothing that it offered is missing today. */
+/** What ran against an earlier release keeps running: nothing that it offered is missing today. */
 import { strict as assert } from 'node:assert'
 import type { Command, Option } from 'commander'
 import { createProgram } from '../cli/program.ts'
 import { SETTING_NAMES } from '../node/home/settings.ts'
-import { RELEASED } from './promises/released.ts'
+import { RELEASES, type Released } from './promises/released.ts'
 
-const ENTRIES: Readonly<Record<keyof typeof RELEASED.exports, () => Promise<object>>> = {
+const ENTRIES: Readonly<Record<keyof Released['exports'], () => Promise<object>>> = {
   election: () => import('../election/index.ts'),
   ledger: () => import('../ledger/index.ts'),
   consensus: () => import('../consensus/index.ts'),
@@ -28,10 +28,13 @@ function commandNamed(program: Command, name: string): Command | undefined {
   return command
 }
 
-describe('what 105071f offered', () => {
+for (const [name, released] of Object.entries(RELEASES))
+  describe(`what ${name} offered`, () => offers(released))
+
+function offers(released: Released): void {
   const program = createProgram('1', () => assert.fail('no command runs'))
 
-  for (const { command: name, arguments: taken, options, mandatory = [] } of RELEASED.commands)
+  for (const { command: name, arguments: taken, options, mandatory = [] } of released.commands)
     it(`is there: psephos ${name}`, () => {
       const command = commandNamed(program, name)
       assert.ok(command !== undefined, 'the command is missing')
@@ -59,7 +62,7 @@ describe('what 105071f offered', () => {
   for (const [entry, load] of Object.entries(ENTRIES))
     it(`is there: the exports of psephos/${entry}`, async () => {
       const today = await load()
-      const names = RELEASED.exports[entry as keyof typeof ENTRIES]
+      const names = released.exports[entry as keyof typeof ENTRIES]
       assert.ok(names.length > 0)
       assert.deepEqual(
         names.filter((name) => !(name in today)),
@@ -70,8 +73,8 @@ describe('what 105071f offered', () => {
   it('is there: every setting of node.yaml', () => {
     const today: readonly string[] = SETTING_NAMES
     assert.deepEqual(
-      RELEASED.settings.filter((name) => !today.includes(name)),
+      released.settings.filter((name) => !today.includes(name)),
       [],
     )
   })
-})
+}

@@ -1,4 +1,4 @@
-/** The types that `psephos/consensus` exported in 105071f: the type checker finds one that is missing. */
+/** The types that releases exported from `psephos/consensus`. The type checker finds a missing one. */
 export type {
   AuthenticMessage,
   BlockId,

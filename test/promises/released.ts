@@ -1,8 +1,10 @@
 /**
- * What commit 105071f offered to people and programs, as lists that were made from it: commands, exports, settings, routes and metrics.
- * Later releases may add to it, and take nothing away. The types that it exported are in the files beside this one.
+ * What each release offered to people and programs, as lists that were made from it (`make-lists.ts`): commands,
+ * exports, settings, routes and metrics. Later releases may add to it, and take nothing away. The exported types are
+ * in the files beside this one.
  */
 import { readFileSync } from 'node:fs'
+import type { ReleaseName } from '../support/released.ts'
 
 /** A command with its arguments and options, as `--help` shows them. */
 export interface ReleasedCommand {
@@ -13,7 +15,7 @@ export interface ReleasedCommand {
   readonly mandatory?: readonly string[]
 }
 
-interface Released {
+export interface Released {
   readonly commands: readonly ReleasedCommand[]
   /** Names of values by entry point of the package. */
   readonly exports: Readonly<
@@ -26,17 +28,23 @@ interface Released {
   readonly labels: Readonly<Record<string, readonly string[]>>
 }
 
-/** The lists. */
-export const RELEASED: Released = JSON.parse(
-  readFileSync(new URL('./released.json', import.meta.url), 'utf8'),
-) as Released
+const listsOf = (name: ReleaseName): Released =>
+  JSON.parse(readFileSync(new URL(`./${name}.json`, import.meta.url), 'utf8')) as Released
 
-/** Metrics and labels of 105071f that the text of `/metrics` lacks. Series that come only with certain events are not missed. */
-export function missingMetrics(text: string): readonly string[] {
+export const RELEASES: Readonly<Record<ReleaseName, Released>> = {
+  '105071f': listsOf('105071f'),
+  '30508cf': listsOf('30508cf'),
+}
+
+/** The first release. Every node serves its routes and metrics. */
+export const RELEASED: Released = RELEASES['105071f']
+
+/** Metrics and labels that the text of `/metrics` lacks. Series that come only with certain events are not missed. */
+export function missingMetrics(text: string, released: Released = RELEASED): readonly string[] {
   const lines = text.split('\n')
   const types = new Set(lines.filter((line) => line.startsWith('# TYPE ')).map((line) => line.slice(7)))
-  const missing = RELEASED.metrics.filter((one) => !types.has(one))
-  for (const [name, labels] of Object.entries(RELEASED.labels)) {
+  const missing = released.metrics.filter((one) => !types.has(one))
+  for (const [name, labels] of Object.entries(released.labels)) {
     const series = lines.filter((line) => new RegExp(`^${name}(?:_bucket|_sum|_count)?\\{`).test(line))
     if (series.length === 0) continue
     for (const label of labels)

@@ -22,7 +22,7 @@ describe('the released version and this one', function () {
   let released: string
   before(function () {
     requireBuild()
-    released = requireReleased(this)
+    released = requireReleased(this, '105071f')
   })
 
   it("hold an election in one network, from its draft to its result, and serve each other's clients", () =>

@@ -2,6 +2,10 @@
  * Builds the plan by which `crypto/batch.ts` verifies an election's ballots, for any format of their records. The code that writes ballots
  * for voters writes a *marked ballot*, in which every point and every scalar is a unique number, its mark. The offset of a mark is the offset
  * of that value in every ballot. Texts are split at their marks in the same way.
+ *
+ * Marks are only searched for in bytes that hold nothing but marks and the format's own words. An administrator
+ * chooses the uuid and could make it equal to a mark. So the election's uuid, hash and fingerprint are put in after
+ * the search.
  */
 import { assert, bigEndian, concatAll, toBase64, toBigEndian, toHex, utf8 } from '../base/index.ts'
 import {
@@ -18,6 +22,8 @@ import { type AnswerLayout, acceleratorLayout, CREDENTIAL_PLACE, SIGNATURE_PLACE
 import { answerOf, ballotText, firstCounted, proofsOfAnswer, statementTexts } from './answer-proofs.ts'
 import { ballotCommitment, ballotJson, signatureText, unsignedBallotJson } from './ballot-json.ts'
 import { encodeBallot } from './ballot-ssz.ts'
+import { textShape } from './json.ts'
+import { MAX_UUID_LENGTH } from './limits.ts'
 import { choiceCount } from './questions.ts'
 import type { Ballot, Election, EncryptedAnswer, Proof } from './types.ts'
 
@@ -25,8 +31,8 @@ const SCALAR_BYTES = 32
 
 interface MarkedBallot {
   readonly ballot: Ballot
-  /** The hash that the signature covers, as text. It is the hash of the first message. */
-  readonly signedHash: string
+  /** What stands for the marks of the election and of the signed hash, by the text of the mark. */
+  readonly others: ReadonlyMap<string, string | MessagePart>
   /** Places by the text of the mark, for the points in a ballot and for those that are only hashed. */
   readonly points: ReadonlyMap<string, number>
   readonly markAt: (place: number) => Uint8Array
@@ -47,8 +53,10 @@ export function planBallots(election: Election, encode: (ballot: Ballot) => Uint
   const { answers, points } = acceleratorLayout(election.questions)
   const hashed = answers.filter(({ isSumHashed }) => isSumHashed)
   const marked = markBallot(election, answers, points + 2 * hashed.length)
-  const bytes = encode(marked.ballot)
-  const offsets = offsetsOf(bytes, marked)
+  const bytes = encode({ ...marked.ballot, uuid: election.uuid, electionHash: election.hash })
+  const neutral = encode({ ...marked.ballot, uuid: '-'.repeat(utf8(election.uuid).length) })
+  assert(neutral.length === bytes.length, 'only the length of the uuid moves the values of a record')
+  const offsets = offsetsOf(neutral, marked)
   const written = [...marked.points].flatMap(([mark, place]) => {
     const at = offsets.get(mark)
     return at === undefined ? [] : [{ place, at }]
@@ -60,7 +68,7 @@ export function planBallots(election: Election, encode: (ballot: Ballot) => Uint
     fixed: fixedParts(bytes, [...offsets.values()]),
     written,
     choices: written.filter(({ place }) => place !== CREDENTIAL_PLACE && place % 2 === 0),
-    messages: messagesOf(election, answers, marked, points, offsets),
+    messages: messagesOf(answers, marked, points, offsets),
     signature: proofAt(marked.ballot.signature, offsets),
     equations: equationsOf(marked.ballot, answers, offsets),
     text: cutAtMarks(ballotJson(marked.ballot), marked, offsets),
@@ -100,19 +108,17 @@ function mark(kind: string, index: number): Uint8Array {
   return sha256(`psephos mark of ${kind} ${index}`)
 }
 
-function markBallot(
-  { uuid, hash: electionHash }: Election,
-  answers: readonly AnswerLayout[],
-  places: number,
-): MarkedBallot {
+const FINGERPRINT_MARK = 'fingerprint'.repeat(4)
+
+function markBallot(election: Election, answers: readonly AnswerLayout[], places: number): MarkedBallot {
   const markAt = (place: number): Uint8Array => mark('point', place)
   let scalars = 0
   const aScalar = (): bigint => modOrder(bigEndian(mark('scalar', scalars++)))
   const proofs = (count: number): readonly Proof[] =>
     Array.from({ length: count }, () => ({ challenge: aScalar(), response: aScalar() }))
   const ballot = {
-    uuid,
-    electionHash,
+    uuid: toHex(mark('uuid', 0)),
+    electionHash: mark('election', 0),
     credential: markAt(CREDENTIAL_PLACE),
     signature: proofs(1)[0]!,
     answers: answers.map(({ question, choices, statements }): EncryptedAnswer => {
@@ -126,7 +132,14 @@ function markBallot(
     }),
   }
   const points = new Map(Array.from({ length: places }, (_, place) => [toHex(markAt(place)), place]))
-  return { ballot, signedHash: toBase64(ballotCommitment(ballot)), points, markAt }
+  const others = new Map<string, string | MessagePart>([
+    [ballot.uuid, textShape(MAX_UUID_LENGTH).write(election.uuid).slice(1, -1)],
+    [toBase64(ballot.electionHash), toBase64(election.hash)],
+    [FINGERPRINT_MARK, election.fingerprint],
+    // The signature covers the hash of the first message.
+    [toBase64(ballotCommitment(ballot)), { hash: 0 }],
+  ])
+  return { ballot, others, points, markAt }
 }
 
 function scalarsOf({ answers, signature }: Ballot): readonly bigint[] {
@@ -175,7 +188,6 @@ function fixedParts(bytes: Uint8Array, offsets: readonly number[]): BallotPlan['
 // ---- messages ------------------------------------------------------------------------------------------------------
 
 function messagesOf(
-  election: Election,
   answers: readonly AnswerLayout[],
   marked: MarkedBallot,
   sumsFrom: number,
@@ -194,7 +206,7 @@ function messagesOf(
       challenges: challengesOf([ballot.signature]),
     },
   ]
-  const s0 = ballotText(election.fingerprint, textOf(CREDENTIAL_PLACE, 1))
+  const s0 = ballotText(FINGERPRINT_MARK, textOf(CREDENTIAL_PLACE, 1))
   let sum = sumsFrom
   for (const [index, { question, choices, statements, isSumHashed }] of answers.entries()) {
     const proofs = proofsOfAnswer(ballot.answers[index]!)
@@ -212,37 +224,34 @@ function messagesOf(
   return messages
 }
 
-const MARK = /([0-9a-f]{64,})/
+/** A mark in a text: 32 bytes in base64, or in hexadecimal or decimal digits. A format's own words are shorter. */
+const MARK = /([0-9A-Za-z+/]{43,})/
 
-function cutAtMarks(
-  text: string,
-  { signedHash, points }: MarkedBallot,
-  offsets: Offsets,
-): readonly MessagePart[] {
-  const [before, after] = text.split(signedHash) as [string, string?]
+function cutAtMarks(text: string, marked: MarkedBallot, offsets: Offsets): readonly MessagePart[] {
   const parts: MessagePart[] = []
   let literal = ''
-  const flush = (): void => {
+  for (const [index, piece] of text.split(MARK).entries()) {
+    const part = index % 2 === 0 ? piece : meaningOf(piece, marked, offsets)
+    if (typeof part === 'string') {
+      literal += part
+      continue
+    }
     if (literal !== '') parts.push({ bytes: utf8(literal) })
     literal = ''
+    parts.push(part)
   }
-  const take = (piece: string): void => {
-    const [point, scalar] = [points.get(piece), offsets.get(piece)]
-    if (point === undefined && scalar === undefined) {
-      literal += piece
-      return
-    }
-    flush()
-    parts.push(point === undefined ? { scalar: scalar! } : { point })
-  }
-  for (const piece of before.split(MARK)) take(piece)
-  if (after !== undefined) {
-    flush()
-    parts.push({ hash: 0 })
-    for (const piece of after.split(MARK)) take(piece)
-  }
-  flush()
+  if (literal !== '') parts.push({ bytes: utf8(literal) })
   return parts
+}
+
+function meaningOf(text: string, { others, points }: MarkedBallot, offsets: Offsets): string | MessagePart {
+  const point = points.get(text)
+  if (point !== undefined) return { point }
+  const scalar = offsets.get(text)
+  if (scalar !== undefined) return { scalar }
+  const other = others.get(text)
+  assert(other !== undefined, 'the texts of a marked ballot have no other values than marks')
+  return other
 }
 
 // ---- equations -----------------------------------------------------------------------------------------------------

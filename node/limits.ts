@@ -69,8 +69,13 @@ export const SUBMISSION_PATIENCE_MS = 20_000
 export const SUBMISSION_LOOK_MS = 50
 /** Transactions that a request may bring in its turn while others wait. Verifying them takes a millisecond or two. */
 export const SUBMISSION_TURN = 32
-/** An election may use this many times the free space of the pool. A single busy election can fill eight ninths of the pool, two of them nearly half each. */
+/**
+ * An election, an institution or a sender may use this many times the free space of the pool. A single busy one can
+ * fill eight ninths of the pool, two of them nearly half each.
+ */
 export const ROOM_SHARE = 8
+/** The part of the pool that only governance and evidence may use, because several busy elections can fill the rest. */
+export const VALIDATORS_RESERVE: number = 1 / 64
 /** Ballots of one credential that may wait at once: a voter can change their mind twice within a block (T10). Also a trustee's transactions of one kind. */
 export const MAX_POOL_PER_SLOT = 3
 /** Evidence against one validator that may wait at once. Only the first one convicts. */

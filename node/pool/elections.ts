@@ -1,103 +1,95 @@
 /**
- * The pool's transactions by election. A busy election must not take all space in the pool or in the blocks from the others.
+ * The pool's verified transactions by share. Each election has a share, and so has each administrator, registrar and
+ * validator. One of them must not take all space in the pool or in the blocks from the others. A transaction counts
+ * here only after its verification, because until then any stranger may have written its names (`arrivals.ts`).
  *
- * Space: an election may use up to ROOM_SHARE times the free space (Choudhury and Hahne, "Dynamic queue length thresholds for shared-memory packet switches",
- * 1998). So a single election can use nearly all of it, and there is always space for another one.
+ * Space: a share may use up to ROOM_SHARE times the free space (Choudhury and Hahne, "Dynamic queue length thresholds
+ * for shared-memory packet switches", 1998). So a single one can use nearly all of it, and leaves space for another.
  *
- * Blocks: the elections take turns with one transaction each, the oldest first. The election that waited longest for a place in a block begins, so that each
- * gets a turn even if a block has no space for all.
+ * Blocks: the shares take turns with one transaction each, the oldest first. The share that waited longest for a place
+ * in a block begins, so that each gets a turn even if a block has no space for all.
  */
-import { assert } from '../../base/index.ts'
+import { assert, toHex } from '../../base/index.ts'
 import type { Transaction } from '../../ledger/index.ts'
 import { ROOM_SHARE } from '../limits.ts'
 import type { PoolEntry } from './entry.ts'
 import { Line, type Link } from './line.ts'
 
-/** Key for transactions without an election, for example drafts, evidence and governance. They take turns like an election. */
-const NONE = ''
-
-export function electionIn(transaction: Transaction): string {
+/** Returns the share of a transaction. That of an election's ballots and trustees is its uuid. */
+export function shareOf(transaction: Transaction): string {
   if (transaction.kind === 'ballot') return transaction.ballot.uuid
-  return 'uuid' in transaction ? transaction.uuid : NONE
+  // The validator in evidence is the accused, not the author.
+  if (transaction.kind === 'evidence') return '/evidence'
+  if ('validator' in transaction) return `/validator/${toHex(transaction.validator)}`
+  if ('administrator' in transaction) return `/administrator/${toHex(transaction.administrator)}`
+  if ('registrar' in transaction) return `/registrar/${toHex(transaction.registrar)}`
+  return transaction.uuid
+}
+
+/** A number of transactions, and their bytes. */
+export interface Space {
+  readonly count: number
+  readonly bytes: number
+}
+
+/** Whether a transaction of this size fits into the space that is left, and a party that uses `own` may have it. */
+export function fits(own: Space | undefined, size: number, { count, bytes }: Space): boolean {
+  return (
+    count >= 1 &&
+    bytes >= size &&
+    (own?.count ?? 0) + 1 <= ROOM_SHARE * count &&
+    (own?.bytes ?? 0) + size <= ROOM_SHARE * bytes
+  )
 }
 
 interface Part {
-  /** Number of transactions that wait for a block or are being verified. */
   count: number
   bytes: number
-  arriving: number
   /** Transactions that wait for a block, the oldest first. */
   readonly waiting: Line<PoolEntry>
   /** How many of them are not ballots. */
   others: number
 }
 
-/** What is left in the whole pool. */
-export type Space = Readonly<Omit<Part, 'waiting' | 'others'>>
-
-/** Whether there is space for `more`, and an election that already uses `own` may have it. */
-function fits(own: number, more: number, left: number): boolean {
-  return more <= left && own + more <= ROOM_SHARE * left
-}
-
-export class PoolElections {
-  /** The elections with transactions in the pool, in the order of their turns. */
+export class PoolShares {
+  /** The shares with transactions in the pool, in the order of their turns. */
   readonly #parts = new Map<string, Part>()
 
-  /** Whether an election may add one transaction of this size. */
-  hasRoom(election: string, size: number, { count, bytes, arriving }: Space): boolean {
-    const part = this.#parts.get(election)
-    return (
-      fits(part?.count ?? 0, 1, count) &&
-      fits(part?.bytes ?? 0, size, bytes) &&
-      fits(part?.arriving ?? 0, 1, arriving)
-    )
+  /** Whether a share may add one transaction of this size. */
+  hasRoom(share: string, size: number, left: Space): boolean {
+    return fits(this.#parts.get(share), size, left)
   }
 
-  /** Counts a transaction that arrives (1) or leaves (-1). */
-  count({ transaction, bytes }: PoolEntry, change: 1 | -1): void {
-    const election = electionIn(transaction)
-    const part = this.#parts.get(election) ?? {
-      count: 0,
-      bytes: 0,
-      arriving: 0,
-      waiting: new Line(),
-      others: 0,
-    }
-    part.count += change
-    part.bytes += change * bytes.length
-    if (part.count > 0) this.#parts.set(election, part)
-    else this.#parts.delete(election)
-  }
-
-  /** Counts a transaction whose verification begins (1) or ends (-1), in addition to `count`. */
-  countArriving({ transaction }: PoolEntry, change: 1 | -1): void {
-    const part = this.#parts.get(electionIn(transaction))
-    if (part !== undefined) part.arriving += change
-  }
-
-  /** Lets a counted transaction wait for a block. Returns its place, for `remove`. */
+  /** Lets a verified transaction wait for a block. Returns its place, for `remove`. */
   add(entry: PoolEntry): Link<PoolEntry> {
-    return this.#partOf(entry, 1).waiting.add(entry)
+    return this.#count(entry, 1).waiting.add(entry)
   }
 
   remove(link: Link<PoolEntry>): void {
-    this.#partOf(link.value, -1).waiting.remove(link)
+    this.#count(link.value, -1).waiting.remove(link)
   }
 
-  /** The part of a transaction that begins (1) or ends (-1) to wait. */
-  #partOf({ transaction }: PoolEntry, change: 1 | -1): Part {
-    const part = this.#parts.get(electionIn(transaction))
-    assert(part !== undefined, 'a transaction is counted while it waits')
+  /** Counts a transaction that begins (1) or ends (-1) to wait, and returns its part. */
+  #count({ transaction, bytes }: PoolEntry, change: 1 | -1): Part {
+    const share = shareOf(transaction)
+    let part = this.#parts.get(share)
+    if (part === undefined) {
+      assert(change === 1, 'a transaction is counted while it waits')
+      part = { count: 0, bytes: 0, waiting: new Line(), others: 0 }
+      this.#parts.set(share, part)
+    }
+    part.count += change
+    part.bytes += change * bytes.length
     if (transaction.kind !== 'ballot') part.others += change
+    if (part.count === 0) this.#parts.delete(share)
     return part
   }
 
   /** The waiting transactions, without the ballots of elections that still take ballots. */
   doubtful(takesBallots: (election: string) => boolean): readonly PoolEntry[] {
     const found: PoolEntry[] = []
-    for (const [election, { waiting, others }] of this.#parts) {
-      const isOpen = takesBallots(election)
+    for (const [share, { count, waiting, others }] of this.#parts) {
+      const isOpen = count > others && takesBallots(share)
       if (isOpen && others === 0) continue
       for (let link = waiting.first; link !== undefined; link = link.after)
         if (!isOpen || link.value.transaction.kind !== 'ballot') found.push(link.value)
@@ -105,17 +97,17 @@ export class PoolElections {
     return found
   }
 
-  /** Moves elections to the end of the order, because a block contains transactions of theirs. */
-  served(elections: Iterable<string>): void {
-    for (const election of elections) {
-      const part = this.#parts.get(election)
+  /** Moves shares to the end of the order, because a block contains transactions of theirs. */
+  served(shares: Iterable<string>): void {
+    for (const share of shares) {
+      const part = this.#parts.get(share)
       if (part === undefined) continue
-      this.#parts.delete(election)
-      this.#parts.set(election, part)
+      this.#parts.delete(share)
+      this.#parts.set(share, part)
     }
   }
 
-  /** All transactions that wait for a block, in turns of one for each election. */
+  /** All transactions that wait for a block, in turns of one for each share. */
   *inTurn(): Generator<PoolEntry> {
     const links = [...this.#parts.values()].flatMap(({ waiting }) => waiting.first ?? [])
     // The loop also reaches the places that it adds.

@@ -72,6 +72,11 @@ export function isNeverValid(code: PoolOutcome['code']): boolean {
   return NEVER_VALID.has(code)
 }
 
+/** Whether a transaction governs the network or convicts a validator. The pool keeps space for these. */
+export function isAboutValidators(transaction: Transaction): boolean {
+  return 'validator' in transaction
+}
+
 /**
  * Key for transactions of which only a few may wait at once, because only one will count: a voter's ballots, a trustee's transactions for one duty, evidence
  * against one validator, and one validator's motions, approvals and acceptances. Undefined for transactions with other limits: rolls and strikes have many

@@ -19,21 +19,22 @@ import type { Clock } from '../clock.ts'
 import {
   MAX_PEER_BUDGETS,
   MAX_POOL_BYTES,
-  MAX_POOL_EVIDENCE,
-  MAX_POOL_PER_SLOT,
   MAX_POOL_TRANSACTIONS,
   MAX_REFUSED_IDS,
   MAX_SUBMITTED_JOBS,
   MAX_VERIFIER_JOBS,
   PEER_TRANSACTIONS_BURST,
   PEER_TRANSACTIONS_PER_SECOND,
+  VALIDATORS_RESERVE,
   WRONG_ACCELERATOR_TRANSACTIONS,
 } from '../limits.ts'
 import type { Meter, QueueFill } from '../meter.ts'
-import { electionIn, PoolElections } from './elections.ts'
+import { Arrivals, type Sender } from './arrivals.ts'
+import { PoolShares, shareOf } from './elections.ts'
 import {
   areSparse,
   detached,
+  isAboutValidators,
   isNeverValid,
   MAY_BECOME_VALID,
   type PoolEntry,
@@ -42,6 +43,7 @@ import {
   slotOf,
 } from './entry.ts'
 import { type Held, KNOWN, outcomesOf, type Received } from './held.ts'
+import { Slots } from './slots.ts'
 import { type Verification, type VerificationDependencies, verifyEntries } from './verification.ts'
 
 /** Tests can lower the limits. */
@@ -62,11 +64,11 @@ export class Pool {
   readonly #chain: Chain
   readonly #clock: Clock
   readonly #limits: Required<PoolOptions>
-  /** By id. Transactions that are being verified count towards the limits, too. */
+  /** The transactions that wait or are being verified, by id. */
   readonly #held = new Map<string, Held>()
-  readonly #elections = new PoolElections()
-  /** Number of transactions in each slot, waiting or being verified. */
-  readonly #perSlot = new Map<Slot, number>()
+  readonly #arrivals = new Arrivals()
+  readonly #shares = new PoolShares()
+  readonly #slots = new Slots()
   readonly #refused = new RecentMap<PoolOutcome>(MAX_REFUSED_IDS)
   readonly #budget = new Budget({
     perSecond: PEER_TRANSACTIONS_PER_SECOND,
@@ -77,8 +79,7 @@ export class Pool {
   readonly #electionBy: FindBelenios = (uuid) => beleniosElection(this.#chain.state(), uuid)
   #waiting = 0
   #bytes = 0
-  #arriving = 0
-  #arrivingBytes = 0
+  #ballots = 0
 
   constructor(options: PoolOptions, dependencies: PoolDependencies) {
     this.#chain = dependencies.chain
@@ -92,17 +93,22 @@ export class Pool {
     return this.#waiting
   }
 
+  /** How many of the waiting transactions are ballots. */
+  get ballots(): number {
+    return this.#ballots
+  }
+
   get bytes(): number {
     return this.#bytes
   }
 
   get verifying(): number {
-    return this.#arriving
+    return this.#arrivals.count
   }
 
   queues(): readonly [QueueFill, QueueFill] {
-    const length = this.#waiting + this.#arriving
-    const bytes = this.#bytes + this.#arrivingBytes
+    const length = this.#waiting + this.#arrivals.count
+    const bytes = this.#bytes + this.#arrivals.bytes
     return [
       { queue: 'pool transactions', length, limit: this.#limits.maxTransactions },
       { queue: 'pool bytes', length: bytes, limit: this.#limits.maxBytes },
@@ -127,11 +133,19 @@ export class Pool {
     return [...this.#held.values()].flatMap(({ link }) => link?.value ?? [])
   }
 
-  /** Transactions for the next block, in turns of the elections, up to a number and a total size. */
+  /**
+   * Transactions for the next block, in turns of the shares, up to a number and a total size. Of a voter's ballots only
+   * the oldest is among them, because a block sorts its ballots by id and may refuse the last of them as too many.
+   */
   candidates(maxTransactions: number, maxBytes: number): readonly Decoded[] {
     const candidates: Decoded[] = []
+    const voters = new Set<Slot | undefined>()
     let bytes = 0
-    for (const entry of this.#elections.inTurn()) {
+    for (const entry of this.#shares.inTurn()) {
+      if (entry.transaction.kind === 'ballot' && this.#slots.isShared(entry)) {
+        if (voters.has(entry.slot)) continue
+        voters.add(entry.slot)
+      }
       if (candidates.length >= maxTransactions || bytes + entry.bytes.length > maxBytes) break
       candidates.push(entry)
       bytes += entry.bytes.length
@@ -175,16 +189,14 @@ export class Pool {
       return Promise.resolve(all.map(() => busy))
     }
     const arriving: Held[] = []
-    // Ballots from other nodes take priority over those from clients. Otherwise proposals would name many transactions that other nodes do not have yet.
-    const limit = isOurs && from !== undefined ? this.#limits.maxSubmitted : MAX_VERIFIER_JOBS
     // A loop, because V8 drops the optimised code of a callback at each full collection, and this one would contain all checks.
     const received: Received[] = []
-    for (const offered of all) received.push(this.#receive(offered, isOurs, arriving, limit))
+    for (const offered of all) received.push(this.#receive(offered, from, isOurs, arriving))
     // One promise for all that are verified together, because promises for each ballot would take longer than these steps.
     for (const { entries, done } of verifyEntries(arriving, this.#dependencies)) {
       const settled = done
         .then((results) => this.#settleAll(entries, results, from))
-        .finally(() => this.#leave(entries))
+        .finally(() => this.#leave(entries, from))
       for (const one of entries) one.settled = settled
     }
     return outcomesOf(received)
@@ -198,15 +210,21 @@ export class Pool {
   /** Returns the outcome if it is clear at once. Otherwise returns the transaction that is being verified, which is added to `arriving` if it is new. */
   #receive(
     { bytes, accelerator }: OfferedTransaction,
+    from: Sender,
     isOurs: boolean,
     arriving: Held[],
-    limit: number,
   ): Received {
     const form = decodeSparing(bytes, this.#electionBy)
     if (!form.ok) return form.error
     const transaction = form.value
     // Check capacity before costly work, because under overload most transactions are refused and sent again.
-    if (!this.#hasRoom(transaction, bytes.length, limit)) return BUSY
+    if (
+      !this.#mayArrive(transaction, bytes.length, from, isOurs) ||
+      !this.#mayWait(transaction, bytes.length)
+    ) {
+      if (transaction.kind === 'ballot') this.#dependencies.meter.turnedAway(1)
+      return BUSY
+    }
     const decoded = carried(transaction, bytes)
     const { id } = decoded
     const earlier = this.#held.get(id)
@@ -216,11 +234,9 @@ export class Pool {
     const cheap = this.#refusal(decoded)
     if (cheap !== undefined) return cheap
     const slot = slotOf(transaction, this.#chain.state())
-    const most = transaction.kind === 'evidence' ? MAX_POOL_EVIDENCE : MAX_POOL_PER_SLOT
-    if (slot !== undefined && (this.#perSlot.get(slot) ?? 0) >= most)
-      return { code: 'busy', detail: 'others for the same purpose wait for a block' }
     // Names each field, because V8 is slow to add fields to a copy that `...` has made.
     const entry: PoolEntry = { transaction, bytes, hash: decoded.hash, id, isOurs, slot, accelerator }
+    if (this.#slots.isFull(entry)) return SLOT_FULL
     const height = this.#chain.height()
     const one: Held = {
       entry,
@@ -231,10 +247,7 @@ export class Pool {
       outcome: undefined,
     }
     this.#held.set(id, one)
-    this.#arriving += 1
-    this.#arrivingBytes += bytes.length
-    this.#count(entry, 1)
-    this.#elections.countArriving(entry, 1)
+    this.#arrivals.note(from, bytes.length, 1)
     arriving.push(one)
     return one
   }
@@ -244,14 +257,30 @@ export class Pool {
     return checkTransaction(state, transaction, Math.max(this.#clock.now(), state.head.time + 1))
   }
 
-  #hasRoom(transaction: Transaction, size: number, limit: number): boolean {
-    const hasRoom = this.#elections.hasRoom(electionIn(transaction), size, {
-      count: this.#limits.maxTransactions - this.#waiting - this.#arriving,
-      bytes: this.#limits.maxBytes - this.#bytes - this.#arrivingBytes,
-      arriving: limit - this.#arriving,
-    })
-    if (!hasRoom && transaction.kind === 'ballot') this.#dependencies.meter.turnedAway(1)
-    return hasRoom
+  /** Whether the pool has space to verify one more transaction of this sender. */
+  #mayArrive(transaction: Transaction, size: number, from: Sender, isOurs: boolean): boolean {
+    const { maxTransactions, maxBytes, maxSubmitted } = this.#limits
+    const usable = isAboutValidators(transaction) ? 1 : 1 - VALIDATORS_RESERVE
+    const free = Math.ceil(usable * maxTransactions) - this.#waiting - this.#arrivals.count
+    const bytes = Math.ceil(usable * maxBytes) - this.#bytes - this.#arrivals.bytes
+    // Ballots from other nodes take priority over those from clients. Otherwise proposals would name many transactions
+    // that other nodes do not have yet. This node's own transactions do not wait for either.
+    const jobs = (isOurs ? maxSubmitted : MAX_VERIFIER_JOBS) - this.#arrivals.count
+    const count = from === undefined ? free : Math.min(free, jobs)
+    return this.#arrivals.hasRoom(from, size, { count, bytes })
+  }
+
+  /** Whether the share of a transaction has space for it. */
+  #mayWait(transaction: Transaction, size: number): boolean {
+    const count = this.#limits.maxTransactions - this.#waiting
+    const bytes = this.#limits.maxBytes - this.#bytes
+    return this.#shares.hasRoom(shareOf(transaction), size, { count, bytes })
+  }
+
+  /** The answer to a verified transaction whose slot or share has filled during its verification. */
+  #crowding(entry: PoolEntry): PoolOutcome | undefined {
+    if (this.#slots.isFull(entry)) return SLOT_FULL
+    return this.#mayWait(entry.transaction, entry.bytes.length) ? undefined : BUSY
   }
 
   #settleAll(entries: readonly Held[], results: readonly Verification[], from: string | undefined): void {
@@ -265,7 +294,7 @@ export class Pool {
     const { entry, height } = one
     if (fault !== undefined && isNeverValid(fault.code)) this.#refused.set(entry.id, fault)
     const hasMoved = this.#chain.height() !== height
-    const refused = fault ?? (hasMoved ? this.#refusal(entry) : undefined)
+    const refused = fault ?? (hasMoved ? this.#refusal(entry) : undefined) ?? this.#crowding(entry)
     if (refused === undefined)
       this.#take(one, accelerator === 'right' ? entry : { ...entry, accelerator: made })
     const outcome = refused ?? TAKEN
@@ -274,13 +303,11 @@ export class Pool {
     return { ...outcome, hasWrongAccelerator: true }
   }
 
-  #leave(entries: readonly Held[]): void {
+  #leave(entries: readonly Held[], from: Sender): void {
     for (const one of entries) {
       one.isArriving = false
-      this.#arriving -= 1
-      this.#arrivingBytes -= one.entry.bytes.length
-      this.#elections.countArriving(one.entry, -1)
-      if (one.link === undefined) this.#forget(one)
+      this.#arrivals.note(from, one.entry.bytes.length, -1)
+      if (one.link === undefined) this.#held.delete(one.entry.id)
     }
   }
 
@@ -297,52 +324,43 @@ export class Pool {
   #take(one: Held, entry: PoolEntry): void {
     assert(one.link === undefined, 'a transaction waits once')
     one.entry = entry
-    one.link = this.#elections.add(entry)
-    this.#waiting += 1
-    this.#bytes += entry.bytes.length
+    one.link = this.#shares.add(entry)
+    this.#count(entry, 1)
     for (const listener of this.#listeners) listener(entry)
   }
 
   #remove(id: string): void {
     const one = this.#held.get(id)
     if (one?.link === undefined) return
-    this.#elections.remove(one.link)
+    this.#shares.remove(one.link)
     one.link = undefined
-    this.#waiting -= 1
-    this.#bytes -= one.entry.bytes.length
-    assert(this.#bytes >= 0, 'the pool counts its bytes')
-    if (!one.isArriving) this.#forget(one)
+    this.#count(one.entry, -1)
+    if (!one.isArriving) this.#held.delete(id)
   }
 
-  #forget({ entry }: Held): void {
-    this.#held.delete(entry.id)
-    this.#count(entry, -1)
-  }
-
-  /** Counts a transaction that waits or is being verified, for the limits of slots and elections. */
+  /** Counts a transaction that begins (1) or ends (-1) to wait. */
   #count(entry: PoolEntry, change: 1 | -1): void {
-    this.#elections.count(entry, change)
-    const { slot } = entry
-    if (slot === undefined) return
-    const count = (this.#perSlot.get(slot) ?? 0) + change
-    assert(count >= 0, 'the pool counts the transactions of a slot')
-    if (count > 0) this.#perSlot.set(slot, count)
-    else this.#perSlot.delete(slot)
+    this.#slots.count(entry, change)
+    this.#waiting += change
+    this.#bytes += change * entry.bytes.length
+    if (entry.transaction.kind === 'ballot') this.#ballots += change
+    assert(this.#bytes >= 0, 'the pool counts its bytes')
   }
 
   /** Removes the transactions that the block made final or invalid. Only a change of phase makes a ballot invalid. */
   afterCommit(committed: Committed): void {
     const { transactions } = committed.block
     for (const { id } of transactions) this.#remove(id)
-    this.#elections.served(new Set(transactions.map(({ transaction }) => electionIn(transaction))))
+    this.#shares.served(new Set(transactions.map(({ transaction }) => shareOf(transaction))))
     const takesBallots = (uuid: string): boolean => {
       const phase = electionRecord(committed.state, uuid)?.phase
       return phase === 'open' || phase === 'frozen'
     }
-    for (const { id, transaction } of this.#elections.doubtful(takesBallots))
+    for (const { id, transaction } of this.#shares.doubtful(takesBallots))
       if (transaction.kind === 'ballot' || !this.#check(transaction).ok) this.#remove(id)
   }
 }
 
 const BUSY: PoolOutcome = { code: 'busy', detail: 'the pool, or the share of this election, is full' }
+const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
 const TAKEN: PoolOutcome = { code: 'accepted', detail: 'waiting for a block' }

@@ -23,7 +23,7 @@ import type { Pool } from './pool.ts'
 export interface SubmissionsDependencies {
   readonly clock: Clock
   readonly chain: Pick<Chain, 'onCommit'>
-  readonly pool: Pick<Pool, 'size' | 'verifying' | 'addMany'>
+  readonly pool: Pick<Pool, 'ballots' | 'verifying' | 'addMany'>
 }
 
 /** A request in the line. */
@@ -40,7 +40,7 @@ interface Waiting {
 
 const BUSY: PoolOutcome = { code: 'busy', detail: 'the network gets more than it can process; try again' }
 
-/** Ballots of one election that may be verified at once. The rest is for other elections (`elections.ts`). */
+/** Maximum number of ballots that are verified at once: as many as the pool takes from one sender (`arrivals.ts`). */
 const MAX_VERIFYING = Math.floor((MAX_SUBMITTED_JOBS * ROOM_SHARE) / (ROOM_SHARE + 1))
 
 export class Submissions {
@@ -81,11 +81,11 @@ export class Submissions {
     return [...outcomes, ...batch.slice(outcomes.length).map(() => BUSY)]
   }
 
-  /** How many more transactions may come now. */
+  /** How many more transactions may come now. Waiting drafts and rolls do not count, or they could keep voters out. */
   #places(): number {
-    const { size, verifying } = this.#dependencies.pool
+    const { ballots, verifying } = this.#dependencies.pool
     const most = Math.max(MIN_WAITING_TRANSACTIONS, WAITING_BLOCKS * Math.max(0, ...this.#blocks))
-    return Math.min(most - size - verifying, MAX_VERIFYING - verifying)
+    return Math.min(most - ballots - verifying, MAX_VERIFYING - verifying)
   }
 
   /** Serves the line while there are places, and looks again soon if somebody still waits. */

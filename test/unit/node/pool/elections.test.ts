@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { identified } from '../../../../ledger/index.ts'
-import { PoolElections } from '../../../../node/pool/elections.ts'
+import { PoolShares, shareOf } from '../../../../node/pool/elections.ts'
 import type { PoolEntry } from '../../../../node/pool/entry.ts'
 import { aDraft, keyOf, signed } from '../../../support/ledger-builders.ts'
 
@@ -14,37 +14,31 @@ function anEntry(uuid: string, number: number): PoolEntry {
   return { ...identified(transaction), isOurs: false, slot: undefined }
 }
 
-describe('the elections in a pool', () => {
+describe('the shares of a pool', () => {
   const { uuid } = aDraft()
+  const share = shareOf(anEntry(uuid, 0).transaction)
   const [empty, nearlyFull] = [90, 10]
 
-  it('T10 may have eight times what is left: of transactions, of bytes, and of what is being verified', () => {
-    const elections = new PoolElections()
-    for (let i = 0; i < 80; i++) {
-      const entry = anEntry(uuid, i)
-      elections.count(entry, 1)
-      elections.countArriving(entry, 1)
-    }
+  it('T10 may have eight times what is left, of transactions and of bytes', () => {
+    const shares = new PoolShares()
+    for (let i = 0; i < 80; i++) shares.add(anEntry(uuid, i))
     const free = 80 * anEntry(uuid, 0).bytes.length
-    const room = (count: number, bytes: number, arriving: number): readonly boolean[] =>
-      [uuid, 'another one'].map((election) => elections.hasRoom(election, 1, { count, bytes, arriving }))
-    assert.deepEqual(room(empty, free, empty), [true, true])
-    assert.deepEqual(room(nearlyFull, free, empty), [false, true])
-    assert.deepEqual(room(empty, 8, empty), [false, true])
-    assert.deepEqual(room(empty, free, nearlyFull), [false, true])
-    assert.deepEqual(room(0, free, empty), [false, false], 'full is full')
+    const room = (count: number, bytes: number): readonly boolean[] =>
+      [share, uuid].map((one) => shares.hasRoom(one, 1, { count, bytes }))
+    assert.deepEqual(room(empty, free), [true, true])
+    assert.deepEqual(room(nearlyFull, free), [false, true])
+    assert.deepEqual(room(empty, 8), [false, true])
+    assert.deepEqual(room(0, free), [false, false], 'full is full')
   })
 
   it('have no place any more when nothing of theirs is left', () => {
-    const elections = new PoolElections()
+    const shares = new PoolShares()
     const entry = anEntry(uuid, 1)
-    elections.count(entry, 1)
-    const link = elections.add(entry)
-    assert.deepEqual([...elections.inTurn()], [entry])
-    elections.remove(link)
-    elections.count(entry, -1)
-    elections.served([uuid])
-    assert.deepEqual([...elections.inTurn()], [])
-    assert.ok(elections.hasRoom(uuid, 1, { count: nearlyFull, bytes: nearlyFull, arriving: nearlyFull }))
+    const link = shares.add(entry)
+    assert.deepEqual([...shares.inTurn()], [entry])
+    shares.remove(link)
+    shares.served([share])
+    assert.deepEqual([...shares.inTurn()], [])
+    assert.ok(shares.hasRoom(share, 1, { count: nearlyFull, bytes: nearlyFull }))
   })
 })

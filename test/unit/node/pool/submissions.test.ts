@@ -20,10 +20,10 @@ function aLine() {
   const clock = createManualClock(1_735_689_600_000)
   const taken: { readonly from: string | undefined; readonly count: number }[] = []
   const pool = {
-    size: 0,
+    ballots: 0,
     verifying: 0,
     addMany: async (all: readonly OfferedTransaction[], from: string | undefined) => {
-      pool.size += all.length
+      pool.ballots += all.length
       taken.push({ from, count: all.length })
       return all.map(() => TAKEN)
     },
@@ -37,7 +37,7 @@ function aLine() {
   const submissions = new Submissions({ clock, chain, pool })
   /** A block takes this many transactions out of the pool. */
   const block = (count: number): void => {
-    pool.size -= count
+    pool.ballots -= count
     commit({ block: { transactions: Array(count).fill({}) } } as unknown as Committed)
   }
   return { clock, pool, taken, submissions, block }
@@ -60,7 +60,7 @@ describe('the line of clients', () => {
 
   it('lets a client wait for the next block instead of refusing it', async () => {
     const { submissions, pool, clock, block } = aLine()
-    pool.size = MIN_WAITING_TRANSACTIONS
+    pool.ballots = MIN_WAITING_TRANSACTIONS
     let outcomes: readonly PoolOutcome[] | undefined
     void submissions.take(batch(5), 'a').then((all) => {
       outcomes = all
@@ -74,7 +74,7 @@ describe('the line of clients', () => {
 
   it('answers busy after a while for those that found no place', async () => {
     const { submissions, pool, clock } = aLine()
-    pool.size = MIN_WAITING_TRANSACTIONS - 2
+    pool.ballots = MIN_WAITING_TRANSACTIONS - 2
     const answer = submissions.take(batch(4), 'a')
     await clock.advance(SUBMISSION_PATIENCE_MS)
     assert.deepEqual(
@@ -86,7 +86,7 @@ describe('the line of clients', () => {
 
   it('serves a voter before the rest of a large request', async () => {
     const { submissions, pool, taken, clock, block } = aLine()
-    pool.size = MIN_WAITING_TRANSACTIONS
+    pool.ballots = MIN_WAITING_TRANSACTIONS
     void submissions.take(batch(10 * SUBMISSION_TURN), 'many')
     void submissions.take(batch(1), 'voter')
     block(SUBMISSION_TURN + 1)
@@ -99,9 +99,9 @@ describe('the line of clients', () => {
 
   it('accepts more when blocks are large, and less again after small ones', async () => {
     const { submissions, pool, taken, clock, block } = aLine()
-    pool.size = MIN_WAITING_TRANSACTIONS
+    pool.ballots = MIN_WAITING_TRANSACTIONS
     block(MIN_WAITING_TRANSACTIONS)
-    pool.size = WAITING_BLOCKS * MIN_WAITING_TRANSACTIONS - 1
+    pool.ballots = WAITING_BLOCKS * MIN_WAITING_TRANSACTIONS - 1
     void submissions.take(batch(2), 'a')
     assert.deepEqual(taken, [{ from: 'a', count: 1 }])
     for (let blocks = 0; blocks < WAITING_BLOCKS_MEMORY; blocks++) block(1)
@@ -111,7 +111,7 @@ describe('the line of clients', () => {
 
   it('forgets a client that has left', async () => {
     const { submissions, pool, taken, clock, block } = aLine()
-    pool.size = MIN_WAITING_TRANSACTIONS
+    pool.ballots = MIN_WAITING_TRANSACTIONS
     const leaving = new AbortController()
     const answer = submissions.take(batch(1), 'a', leaving.signal)
     leaving.abort()

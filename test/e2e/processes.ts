@@ -112,6 +112,8 @@ export async function expectRefusal(
 export interface NodeProcess {
   readonly home: string
   readonly pid: number
+  /** The line of JSON with which it said that it is ready. */
+  readonly ready: string
   /** The end of what it wrote to stderr. */
   log(): string
   /** SIGTERM; resolves to the exit code. */
@@ -144,7 +146,8 @@ export function startDesk(config: string): Promise<NodeProcess> {
   return startProcess(config, ['enrolment', 'run', '--config', config])
 }
 
-async function startProcess(
+/** Starts a command that runs until it is stopped, and resolves when it says that it is ready. */
+export async function startProcess(
   home: string,
   args: readonly string[],
   program: string = MAIN,
@@ -172,6 +175,7 @@ async function startProcess(
   return {
     home,
     pid: child.pid ?? 0,
+    ready: first,
     log: () => log,
     stop: () => {
       child.kill('SIGTERM')

@@ -19,7 +19,7 @@ export function assertFields(args: readonly string[], printed: unknown): void {
 }
 
 /** Whether a path leads somewhere; `name[]` goes on in every item of a list. */
-function isThere(value: unknown, [step, ...rest]: readonly string[]): boolean {
+export function isThere(value: unknown, [step, ...rest]: readonly string[]): boolean {
   if (step === undefined) return true
   const name = step.replace('[]', '')
   const next =

@@ -35,14 +35,15 @@ export interface IdentityProvider {
 
 export const CLIENT_SECRET = 'known to every desk of a test'
 
-/** Starts a provider. */
+/** Starts a provider, by default on any free port. */
 export async function anIdentityProvider(
   people: People,
   clients: readonly string[] = ['desk-1', 'desk-2', 'desk-3'],
+  wantedPort = 0,
 ): Promise<IdentityProvider> {
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
   const key: JWK = { ...(privateKey.export({ format: 'jwk' }) as JWK), kid: 'of-the-test', alg: 'RS256' }
-  let server = await listen(0)
+  let server = await listen(wantedPort)
   const { port } = server.address() as AddressInfo
   const issuer = `http://127.0.0.1:${port}`
   const provider = new Provider(issuer, configurationOf(people, clients, key))

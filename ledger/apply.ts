@@ -32,6 +32,7 @@ import {
   countingBallot,
   type ElectionState,
   electionWith,
+  type TallyChanges,
   withBallots,
   withRecord,
 } from './election-state.ts'
@@ -41,6 +42,8 @@ import { zeroList } from './list-tree.ts'
 import { withBallotNumbers } from './mixnet.ts'
 import { newPendingRoll, type PendingRoll, withChunk } from './pending-roll.ts'
 import { flatEntries, voterOf, weightAt } from './roll.ts'
+import { withFactorProof } from './safeguards.ts'
+import { afterRollBegun } from './steps.ts'
 import type { Rejection, TransactionOf } from './transaction.ts'
 import {
   areDecryptionsComplete,
@@ -54,13 +57,6 @@ import type { CeremonyMember } from './types.ts'
 import { convictedBy } from './verify-ceremony.ts'
 
 type Applied = Result<ElectionState, Rejection>
-
-/** The changes that a block makes to an election's tally, collected because one addition for all of them is cheaper. */
-export interface TallyChanges {
-  add(ballot: AnyBallot, weight: bigint, accelerator?: Uint8Array): void
-  /** Removes a ballot that an earlier block added. */
-  withdraw(id: Uint8Array, weight: bigint): void
-}
 
 /** Adds a trustee's publication to the ceremony; `id` is the transaction's. The last missing part freezes the election. A complaint ends the attempt. */
 export function applyCeremonyStep(
@@ -156,7 +152,8 @@ export function applyRollChunk(
   const rolls = isSame
     ? election.rolls.map((roll) => (roll === before ? next.value : roll))
     : [...election.rolls.filter((roll) => roll !== before), next.value]
-  return ok({ ...election, rolls })
+  const published = { ...election, rolls }
+  return ok(isSame ? published : afterRollBegun(published, chunk.registrar, before?.signers))
 }
 
 export function removeChunks(election: ElectionState, roll: PendingRoll, log: ChangeLog): void {
@@ -253,7 +250,7 @@ export function applyBallots(
 
 export function applyDecryption(
   election: ElectionState,
-  { trustee, decryption }: TransactionOf<'partialDecryption'>,
+  { trustee, decryption, factorProof }: TransactionOf<'partialDecryption'>,
 ): Applied {
   const { draft } = election.record
   const place = trusteePlace(draft, trustee)
@@ -265,7 +262,7 @@ export function applyDecryption(
   )
   return ok(
     withResult(
-      withRecord(election, {
+      withRecord(withFactorProof(election, owner, factorProof), {
         decryptions: [...election.record.decryptions, { owner, decryption }],
         board: nextEvent(election.record.board, 'PartialDecryption', payload).head,
       }),
@@ -283,8 +280,7 @@ function withResult(election: ElectionState): ElectionState {
     return { owner, decryption: decoded.value }
   })
   const result = computeResult(trusteesOf(record.draft, ceremony), tally, decryptions, record.votedWeight)
-  // Every proof was verified, so this should be impossible. If it happens, this election ends and the network
-  // continues.
+  // Only a false factor from before protocol version 4 can cause this. The election ends, and the network continues.
   if (!result.ok)
     return withRecord(election, { phase: 'abandoned', reason: `no result: ${result.error.detail}` })
   return withRecord(election, {

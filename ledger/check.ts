@@ -1,45 +1,63 @@
 /** The cheap checks of a transaction: registered author, phase, roll, duplicates. They come first (T10); `verify.ts` then verifies signatures and proofs. */
 import { equalBytes, ok, refuse, toHex } from '../base/index.ts'
-import { type AnyBallot, type AnyQuestion, ballotId, isLists, isNumbers, tracker } from '../election/index.ts'
+import { type AnyBallot, ballotId, tracker } from '../election/index.ts'
 import { checkAcceptance } from './acceptance.ts'
-import { genesisAt } from './amendments.ts'
+import { checkBallotRate, recentBallotsOf } from './ballot-rate.ts'
 import { type CeremonyTransaction, checkCeremonyStep } from './check-ceremony.ts'
-import { checkDraft } from './draft.ts'
 import { boardPosition, type ElectionState, type Find, isStruckOff } from './election-state.ts'
 import { checkEvidence } from './evidence.ts'
 import { checkApproval, checkMotion, nextRules } from './governance.ts'
-import { CHUNK_ENTRIES, MAX_BALLOTS, MAX_ELECTIONS, MAX_LIVE_ELECTIONS, MAX_MIXED } from './limits.ts'
-import { checkMixingPart } from './mixing.ts'
+import { CHUNK_ENTRIES, MAX_BALLOTS, MAX_MIXED, MAX_ROLL_REPLACEMENTS } from './limits.ts'
+import { checkMixingPart, NO_FACTOR_PROOF } from './mixing.ts'
 import { mixedQuestions } from './mixnet.ts'
-import { checkPaperTotals, checkRollStrike } from './paper.ts'
+import { checkNewDraft } from './new-draft.ts'
+import { checkRollStrike } from './paper.ts'
+import { checkPaperTotals } from './paper-totals.ts'
 import { checkChunk, checkNextChunk } from './pending-roll.ts'
 import { hasPlace } from './place-set.ts'
 import { voterOf } from './roll.ts'
+import { safeguarded } from './safeguards.ts'
 import { phaseAfterOpen } from './sorting.ts'
-import { findElection, isRegistered, type State } from './state.ts'
+import { findElection, type State } from './state.ts'
+import { checkStep, stepOf } from './steps.ts'
 import { checkTicketWork } from './ticket-batches.ts'
 import { checkTicketStrike } from './tickets.ts'
 import type { Checked, Transaction, TransactionOf } from './transaction.ts'
+import { isInLongerForm } from './transaction-ssz.ts'
 import { neededOwners, ownerOf, trusteeName, trusteePlace } from './trustees.ts'
 import type { ElectionDraft, ElectionRecord, Phase } from './types.ts'
 
-/** Checks a transaction for the pool: form, phase at `time`, authorship, roll, duplicates. Verifies no signatures or proofs. */
+/**
+ * Checks a transaction for the pool: form, phase at `time`, authorship, roll, duplicates. Verifies no signatures or proofs.
+ * It applies the limits of protocol version 4 in older versions, too, although a block of such a version may exceed them.
+ */
 export function checkTransaction(state: State, transaction: Transaction, time: number): Checked {
-  return checkIn(state, (uuid) => findElection(state, uuid), transaction, time)
+  return checkIn(state, (uuid) => findElection(state, uuid), transaction, time, true)
 }
 
-export function checkIn(state: State, find: Find, transaction: Transaction, time: number): Checked {
+/** Checks a transaction for the next block. With `hasLimits`, the limits of protocol version 4 on each party apply. */
+export function checkIn(
+  state: State,
+  find: Find,
+  transaction: Transaction,
+  time: number,
+  hasLimits: boolean,
+): Checked {
   const { kind } = transaction
-  if (nextRules(state)?.takes(kind) !== true)
+  const rules = nextRules(state)
+  if (rules?.takes(kind) !== true)
     return refuse('wrong-version', `the next block's protocol version knows no transaction of kind ${kind}`)
-  if (kind === 'draft') return checkNewDraft(state, find, transaction, time)
+  if (kind !== 'ballot' && rules.hasSafeguards !== true && isInLongerForm(transaction))
+    return refuse('wrong-version', 'steps and proofs of factors need protocol version 4')
+  if (kind === 'draft') return checkNewDraft(state, find, transaction, time, hasLimits)
   if (kind === 'evidence') return checkEvidence(state, transaction)
   if (kind === 'motion') return checkMotion(state, transaction)
   if (kind === 'approval') return checkApproval(state, transaction)
   if (kind === 'acceptance') return checkAcceptance(state, transaction)
   const uuid = kind === 'ballot' ? transaction.ballot.uuid : transaction.uuid
-  const election = find(uuid)
-  if (election === undefined) return refuse('unknown-election', `no election ${uuid.slice(0, 64)}`)
+  const found = find(uuid)
+  if (found === undefined) return refuse('unknown-election', `no election ${uuid.slice(0, 64)}`)
+  const election = rules.hasSafeguards === true ? safeguarded(found) : found
   if ('registrar' in transaction) {
     const { registrar } = transaction
     if (!election.record.draft.registrars.some((key) => equalBytes(key, registrar)))
@@ -51,39 +69,11 @@ export function checkIn(state: State, find: Find, transaction: Transaction, time
   if (kind === 'ticketStrike') return checkTickets(election, transaction, time, find)
   if (kind === 'ticketShuffle' || kind === 'ticketDecryption')
     return checkTicketWork(election, transaction, find)
-  if (kind === 'paperTotals') return checkTotals(election, transaction, time)
-  if (kind === 'ballot') return checkBallot(election, transaction.ballot, time)
+  if (kind === 'paperTotals') return checkTotals(election, transaction, time, hasLimits)
+  if (kind === 'ballot') return checkBallot(election, transaction.ballot, time, hasLimits)
   if (kind === 'partialDecryption') return checkDecryption(election, transaction)
   if (kind === 'mixingPart') return checkMixingPart(election, transaction)
   return checkCeremony(election, transaction, time)
-}
-
-function checkNewDraft(
-  state: State,
-  find: Find,
-  { draft, administrator }: TransactionOf<'draft'>,
-  time: number,
-): Checked {
-  const { inside } = state
-  const { administrators, registrars } = genesisAt(state, state.head.height + 1)
-  if (!isRegistered(administrators, administrator))
-    return refuse('unknown-administrator', `no administrator has the key ${toHex(administrator)}`)
-  const checked = checkDraft(draft)
-  if (!checked.ok) return checked
-  if (nextRules(state)?.hasAllQuestions !== true && draft.questions.some(isTyped))
-    return refuse('wrong-version', 'lists, rankings and grades need protocol version 2')
-  if (find(draft.uuid) !== undefined) return refuse('election-exists', `there is an election ${draft.uuid}`)
-  const stranger = draft.registrars.find((key) => !isRegistered(registrars, key))
-  if (stranger !== undefined)
-    return refuse('unknown-registrar', `no registrar has the key ${toHex(stranger)}`)
-  if (draft.opensAt <= time) return refuse('draft-invalid', 'opensAt must be in the future')
-  if (inside.elections.length >= MAX_ELECTIONS || inside.live.length >= MAX_LIVE_ELECTIONS)
-    return refuse('draft-invalid', `the network has as many elections as it can hold`)
-  return ok(undefined)
-}
-
-function isTyped(question: AnyQuestion): boolean {
-  return isLists(question) || isNumbers(question)
 }
 
 /** The phase that a block at `time` sees, even if no block has recorded the change yet. An election is open while opensAt <= time < closesAt. */
@@ -122,6 +112,14 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
   const pending = election.rolls.find(
     ({ registrar, hash }) => equalBytes(registrar, chunk.registrar) && equalBytes(hash, chunk.rollHash),
   )
+  const step = stepOf({ ...election.record, rolls: election.rolls }, chunk)
+  const stepped = checkStep(chunk, step)
+  if (!stepped.ok) return stepped
+  if (step > MAX_ROLL_REPLACEMENTS)
+    return refuse(
+      'roll-invalid',
+      `this registrar has replaced its roll ${MAX_ROLL_REPLACEMENTS} times; another registrar must publish this one`,
+    )
   return pending === undefined ? ok(undefined) : checkNextChunk(pending, chunk)
 }
 
@@ -141,9 +139,10 @@ function checkMixedRoll(
 
 function checkRollSignature(
   election: ElectionState,
-  { registrar, rollHash }: TransactionOf<'rollSignature'>,
+  signature: TransactionOf<'rollSignature'>,
   time: number,
 ): Checked {
+  const { registrar, rollHash } = signature
   if (election.roll !== undefined) return refuse('roll-exists', 'the roll is accepted already')
   const phase = checkPhase(election.record, time, 'draft')
   if (!phase.ok) return phase
@@ -152,7 +151,7 @@ function checkRollSignature(
     return refuse('roll-incomplete', `no complete roll has the hash ${toHex(rollHash)}`)
   return pending.signers.some((key) => equalBytes(key, registrar))
     ? refuse('already-signed', 'this registrar has signed this roll already')
-    : ok(undefined)
+    : checkStep(signature, stepOf(election.record, signature))
 }
 
 function checkStrike(election: ElectionState, strike: TransactionOf<'rollStrike'>, time: number): Checked {
@@ -178,17 +177,22 @@ function checkTickets(
       )
 }
 
-function checkTotals(election: ElectionState, stated: TransactionOf<'paperTotals'>, time: number): Checked {
+function checkTotals(
+  election: ElectionState,
+  stated: TransactionOf<'paperTotals'>,
+  time: number,
+  hasLimits: boolean,
+): Checked {
   const phase = phaseAt(election.record, time)
   return phase === 'sorting' || phase === 'decrypting' || phase === 'tallied'
-    ? checkPaperTotals(election, stated)
+    ? checkPaperTotals(election, stated, hasLimits)
     : refuse(
         'wrong-phase',
         `the election is in phase ${phase}: paper ballots are counted after it has closed`,
       )
 }
 
-function checkBallot(election: ElectionState, ballot: AnyBallot, time: number): Checked {
+function checkBallot(election: ElectionState, ballot: AnyBallot, time: number, hasLimits: boolean): Checked {
   const { record, roll } = election
   const phase = phaseAt(record, time)
   if (phase !== 'open')
@@ -200,10 +204,14 @@ function checkBallot(election: ElectionState, ballot: AnyBallot, time: number): 
     return refuse('unknown-credential', `the credential ${toHex(ballot.credential)} is not on the roll`)
   if (isStruckOff(election, place))
     return refuse('struck-off', `the voter ${toHex(ballot.credential)} is struck off: voted on paper`)
-  const id = ballotId(ballot)
   // The id covers the credential, so only a voter who has voted can have this ballot on the board.
-  if (hasPlace(election.voted, place) && boardPosition(election, id) !== undefined)
-    return refuse('ballot-exists', `the ballot ${tracker(id)} has been on the board before`)
+  if (hasPlace(election.voted, place)) {
+    const id = ballotId(ballot)
+    if (boardPosition(election, id) !== undefined)
+      return refuse('ballot-exists', `the ballot ${tracker(id)} has been on the board before`)
+    const rate = checkBallotRate(hasLimits ? recentBallotsOf(election.recent, place, time) : 0)
+    if (!rate.ok) return rate
+  }
   return checkRoom(election.ballots.length)
 }
 
@@ -215,7 +223,7 @@ export function checkRoom(ballots: number): Checked {
 
 function checkDecryption(
   { record, ceremony }: ElectionState,
-  { trustee }: TransactionOf<'partialDecryption'>,
+  { trustee, factorProof }: TransactionOf<'partialDecryption'>,
 ): Checked {
   const { draft, phase, decryptions, mixing } = record
   const place = trusteePlace(draft, trustee)
@@ -233,6 +241,8 @@ function checkDecryption(
     )
   if (decryptions.some((given) => given.owner === owner))
     return refuse('decryption-exists', `${trusteeName(draft, place)} has published its decryption already`)
+  if (record.safeguards !== undefined && factorProof === undefined)
+    return refuse('decryption-invalid', `of ${trusteeName(draft, place)}: ${NO_FACTOR_PROOF}`)
   return neededOwners(record, ceremony).includes(owner)
     ? ok(undefined)
     : refuse(

@@ -1,4 +1,4 @@
-/** The rules for a draft that do not depend on the state, and the parser for drafts in JSON. `check.ts` has the other rules. */
+/** The rules for a draft that do not depend on the state, and the parser for drafts in JSON. `new-draft.ts` has the other rules. */
 import { fromUtf8, ok, type Result, refuse, toHex, utf8 } from '../base/index.ts'
 import { PUBLIC_KEY_BYTES } from '../crypto/index.ts'
 import {
@@ -18,7 +18,18 @@ import type { Checked, Rejection } from './transaction.ts'
 import { allTrustees } from './trustees.ts'
 import type { ElectionDraft } from './types.ts'
 
+/** Checks a draft. Which characters a trustee's name may have depends on the Unicode tables of this JavaScript engine. */
 export function checkDraft(draft: ElectionDraft): Checked {
+  const checked = checkDraftForm(draft)
+  return checked.ok && allTrustees(draft).some(({ name }) => /\p{C}/u.test(name))
+    ? refuse('draft-invalid', NAME_FAULT)
+    : checked
+}
+
+const NAME_FAULT = `a trustee's name must be a text of 1 to ${limits.MAX_NAME_LENGTH} characters without control characters`
+
+/** Checks a draft by the rules that give the same verdict on every JavaScript engine. */
+export function checkDraftForm(draft: ElectionDraft): Checked {
   const fault =
     faultOfTexts(draft) ??
     faultOfQuestions(draft.questions) ??
@@ -123,8 +134,7 @@ function faultOfTrustees(draft: ElectionDraft): string | undefined {
   const name = all.find(
     ({ name: one }) => one.length > limits.MAX_NAME_LENGTH || !isText(one, limits.MAX_NAME_BYTES),
   )
-  if (name !== undefined || all.some(({ name: one }) => one === '' || /\p{C}/u.test(one)))
-    return `a trustee's name must be a text of 1 to ${limits.MAX_NAME_LENGTH} characters without control characters`
+  if (name !== undefined || all.some(({ name: one }) => one === '')) return NAME_FAULT
   if (new Set(all.map(({ name: one }) => one)).size < all.length) return 'two trustees have the same name'
   const keys = faultOfKeys(
     'trustee',

@@ -7,6 +7,7 @@ import { assert, changed, equalBytes, present } from '../base/index.ts'
 import { decodePoint, type Point } from '../crypto/index.ts'
 import type { Shuffle } from '../election/any/index.ts'
 import * as belenios from '../election/index.ts'
+import { NO_RECENT_BALLOTS, type RecentBallots } from './ballot-rate.ts'
 import { newCeremony } from './ceremony.ts'
 import { ceremonyRoot } from './ceremony-ssz.ts'
 import type { CeremonyMoment } from './ceremony-time.ts'
@@ -64,6 +65,8 @@ export interface ElectionState {
   readonly voters: ListTree
   /** The places of all voters with a ballot on the board. Most ballots are a voter's first, and for those this saves the search in `seen` and `counting`. */
   readonly voted: PlaceSet
+  /** The voters' ballots in the last minute that had any; see ballot-rate.ts. */
+  readonly recent: RecentBallots
   /** The registrars that have struck off the voter, by place on the roll; see paper.ts. */
   readonly strikes: ListTree
   /** Sum of the ballots that count; from `open` on. */
@@ -76,6 +79,13 @@ export interface ElectionState {
   readonly mixnet?: Mixnet
   /** The tickets that registrars have struck off; see tickets.ts. */
   readonly tickets: TicketBook
+}
+
+/** The changes that a block makes to an election's tally, collected because one addition for all of them is cheaper. */
+export interface TallyChanges {
+  add(ballot: belenios.AnyBallot, weight: bigint, accelerator?: Uint8Array): void
+  /** Removes a ballot that an earlier block added. */
+  withdraw(id: Uint8Array, weight: bigint): void
 }
 
 /** Finds an election by uuid, in a state or in a block that is being executed. */
@@ -114,6 +124,7 @@ export function newElection(
     counting,
     voters: NO_VOTERS,
     voted: NO_PLACES,
+    recent: NO_RECENT_BALLOTS,
     strikes: zeroList(ROLL_DEPTH),
     numbers: new Map(),
     numbersHashes: zeroList(ROLL_DEPTH),
@@ -216,7 +227,8 @@ export function withBallots(
 }
 
 export function sealed(election: ElectionState): ElectionState {
-  const { paper, mixing, tickets } = election.record
+  const { paper, mixing, tickets, safeguards } = election.record
+  const { minute, from: minuteFrom } = election.recent
   return withRecord(election, {
     ceremonyRoot: ceremonyRoot(election.ceremony),
     rolls: election.rolls.map(progressOf),
@@ -229,6 +241,7 @@ export function sealed(election: ElectionState): ElectionState {
     ...(tickets === undefined
       ? {}
       : { tickets: { ...tickets, entriesRoot: listRoot(election.tickets.hashes) } }),
+    ...(safeguards === undefined ? {} : { safeguards: { ...safeguards, minute, minuteFrom } }),
     ...(election.tally === undefined ? {} : { tally: belenios.encodeTally(election.tally) }),
   })
 }

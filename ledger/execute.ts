@@ -13,23 +13,33 @@ import {
   applyRollChunk,
   applyRollSignature,
   type CastBallot,
-  type TallyChanges,
 } from './apply.ts'
+import { checkBallotRate, recentBallotsOf, withRecent } from './ballot-rate.ts'
 import { blockId, checkArrangement, checkHeader } from './block.ts'
 import { encodeCeremony } from './ceremony-ssz.ts'
 import { type CeremonyMoment, countedMs } from './ceremony-time.ts'
 import { checkIn, checkRoom } from './check.ts'
 import { atTime } from './clock.ts'
 import type { Decoded } from './decoded.ts'
-import { countingBallot, type ElectionState, type Find, newElection, sealed } from './election-state.ts'
+import {
+  countingBallot,
+  type ElectionState,
+  type Find,
+  newElection,
+  sealed,
+  type TallyChanges,
+  withRecord,
+} from './election-state.ts'
 import { convict } from './evidence.ts'
 import { applyApproval, applyMotion, beginGovernance, nextRules } from './governance.ts'
 import { type ChangeLog, ceremonyKey, changeLog, headCodec, headKey, recordKey } from './image.ts'
 import { MAX_BLOCK_SORTED } from './limits.ts'
 import { applyMixingPart } from './mixing.ts'
-import { applyPaperTotals, applyRollStrike } from './paper.ts'
+import { applyRollStrike } from './paper.ts'
+import { applyPaperTotals } from './paper-totals.ts'
 import { encodeRecord } from './record.ts'
 import { placeOf, voterOf } from './roll.ts'
+import { newSafeguards, safeguarded } from './safeguards.ts'
 import { sorted, sortedBallots } from './sorting.ts'
 import { findElection, type State, stateRoot, withElection, withKeysAt } from './state.ts'
 import { applyTicketDecryption, applyTicketShuffle, withDueBatches } from './ticket-batches.ts'
@@ -45,16 +55,24 @@ export interface Execution {
   readonly changes: readonly Change[]
 }
 
+/** The ballots of one election in a block, and their number by the voter's place on the roll. */
+interface Cast {
+  readonly ballots: CastBallot[]
+  readonly counts: Map<number, number>
+}
+
 /** A block during its execution. Mutable; discarded afterwards. */
 export interface Workspace {
   readonly moment: CeremonyMoment
   readonly inputs: ExecutionInputs
+  /** Whether the rules of protocol version 4 apply to this block. */
+  readonly hasSafeguards: boolean
   /** The state before the block, plus the elections, convictions and governance changes of this block so far. */
   state: State
   /** Elections that this block has changed, by index; they are newer than those in `state`. */
   readonly touched: Map<number, ElectionState>
   /** This block's ballots by election, in the block's order. They come last in the block and are appended to the board together at its end. */
-  readonly cast: Map<number, CastBallot[]>
+  readonly cast: Map<number, Cast>
   /** Pending changes to the tallies, by election. They are applied together at the end of the block, because that is cheaper. */
   readonly counted: Map<number, WeightedBallot[]>
   readonly log: ChangeLog
@@ -64,10 +82,13 @@ export interface Workspace {
 export function openWorkspace(state: State, time: number, inputs: ExecutionInputs): Workspace {
   const log = changeLog()
   const { parameters } = genesisAt(state, state.head.height + 1)
-  const moment = { time, ...(nextRules(state)?.hasLeastSteps === true ? { bounds: parameters } : {}) }
+  const rules = nextRules(state)
+  const hasSafeguards = rules?.hasSafeguards === true
+  const moment = { time, ...(rules?.hasLeastSteps === true ? { bounds: parameters } : {}) }
   const workspace: Workspace = {
     moment,
     inputs,
+    hasSafeguards,
     // The state root commits to the office holders at the height after this block's.
     state: withKeysAt(beginGovernance(state, log), state.head.height + 2),
     touched: new Map(),
@@ -80,7 +101,8 @@ export function openWorkspace(state: State, time: number, inputs: ExecutionInput
   for (const index of state.inside.live) {
     const before = elementAt(state.inside.elections, index)
     const isClosing = time >= before.record.draft.closesAt
-    const batched = withDueBatches(before, isClosing, (uuid) => findElection(state, uuid), workspace.log)
+    const current = hasSafeguards ? safeguarded(before) : before
+    const batched = withDueBatches(current, isClosing, (uuid) => findElection(state, uuid), workspace.log)
     let after = atTime(batched, { ...moment, stalledMs }, workspace.log)
     if (after.record.phase === 'sorting' && !awaitsTickets(after.record) && room > 0) {
       const begun = sortedBallots(after.record)
@@ -102,7 +124,7 @@ function finder(workspace: Workspace): Find {
 /** Checks, verifies and applies one transaction. A refused transaction does not change the workspace. */
 export function admit(workspace: Workspace, { transaction, id, hash, accelerator }: Decoded): Checked {
   const find = finder(workspace)
-  const checked = checkIn(workspace.state, find, transaction, workspace.moment.time)
+  const checked = checkIn(workspace.state, find, transaction, workspace.moment.time, workspace.hasSafeguards)
   if (!checked.ok) return checked
   const isVerified = !dependsOnState(transaction.kind) && workspace.inputs.isVerified(id)
   const verified = isVerified ? checked : verifyIn(workspace.state, find, transaction)
@@ -119,7 +141,7 @@ function apply(
   transaction: Exclude<Transaction, { kind: 'ballot' }>,
   id: Uint8Array,
 ): Checked {
-  const { state, log, moment } = workspace
+  const { state, log, moment, hasSafeguards } = workspace
   const { kind } = transaction
   const become = (next: State): Checked => {
     workspace.state = next
@@ -127,7 +149,11 @@ function apply(
   }
   if (kind === 'draft') {
     const index = state.inside.elections.length
-    const election = sealed(newElection(index, transaction.draft, transaction.administrator, moment))
+    const { draft, administrator } = transaction
+    const drafted = newElection(index, draft, administrator, moment)
+    const election = sealed(
+      hasSafeguards ? withRecord(drafted, { safeguards: newSafeguards(draft, moment.time) }) : drafted,
+    )
     workspace.touched.set(index, election)
     log.put(ceremonyKey(index), encodeCeremony(election.ceremony))
     return become(withElection(state, election))
@@ -136,8 +162,9 @@ function apply(
   if (kind === 'motion') return become(applyMotion(state, transaction, id, log))
   if (kind === 'approval') return become(applyApproval(state, transaction, log))
   if (kind === 'acceptance') return become(applyAcceptance(state, transaction, log))
-  const election = find(transaction.uuid)
-  assert(election !== undefined, 'a checked transaction belongs to an election')
+  const found = find(transaction.uuid)
+  assert(found !== undefined, 'a checked transaction belongs to an election')
+  const election = hasSafeguards ? safeguarded(found) : found
   const applied = ((): Result<ElectionState, Rejection> => {
     if (kind === 'rollChunk') return applyRollChunk(election, transaction, log)
     if (kind === 'rollSignature') return applyRollSignature(election, transaction, log)
@@ -157,17 +184,30 @@ function apply(
   return ok(undefined)
 }
 
-/** Accepts a ballot. Only the number of ballots matters to later transactions in the block. */
+/** Accepts a ballot. Only the numbers of ballots matter to later transactions in the block. */
 function cast(workspace: Workspace, find: Find, one: CastBallot): Checked {
   const election = find(one.ballot.uuid)
-  assert(election !== undefined, 'a checked ballot belongs to an election')
-  const ballots = workspace.cast.get(election.index) ?? []
-  const room = checkRoom(election.ballots.length + ballots.length)
+  const place = election?.roll && voterOf(election.roll, one.ballot)
+  assert(election !== undefined && place !== undefined, "a checked ballot's credential is on a roll")
+  const block: Cast = workspace.cast.get(election.index) ?? { ballots: [], counts: new Map() }
+  const room = checkRoom(election.ballots.length + block.ballots.length)
   if (!room.ok) return room
-  ballots.push(one)
-  workspace.cast.set(election.index, ballots)
+  const own = block.counts.get(place) ?? 0
+  if (own > 0 && workspace.hasSafeguards) {
+    const rate = checkBallotRate(own + recentBallotsOf(election.recent, place, workspace.moment.time))
+    if (!rate.ok) return rate
+  }
+  block.ballots.push(one)
+  block.counts.set(place, own + 1)
+  workspace.cast.set(election.index, block)
   workspace.touched.set(election.index, election)
   return room
+}
+
+/** Appends the block's ballots of an election to its board. */
+function withCast(workspace: Workspace, election: ElectionState, { ballots, counts }: Cast): ElectionState {
+  const recent = withRecent(election.recent, counts, election.ballots.length, workspace.moment.time)
+  return applyBallots(changed(election, { recent }), ballots, tallyOf(workspace, election), workspace.log)
 }
 
 function tallyOf({ inputs, counted }: Workspace, { index }: ElectionState): TallyChanges {
@@ -188,11 +228,8 @@ function tallyOf({ inputs, counted }: Workspace, { index }: ElectionState): Tall
 export function closeWorkspace(workspace: Workspace): State {
   let { state } = workspace
   for (const [index, election] of [...workspace.touched].sort(([a], [b]) => a - b)) {
-    const ballots = workspace.cast.get(index)
-    const voted =
-      ballots === undefined
-        ? election
-        : applyBallots(election, ballots, tallyOf(workspace, election), workspace.log)
+    const block = workspace.cast.get(index)
+    const voted = block === undefined ? election : withCast(workspace, election, block)
     const done = sealed(tallied(voted, workspace.counted.get(index) ?? []))
     const before = elementAt(state.inside.elections, index).ceremony
     state = withElection(state, done)

@@ -9,6 +9,7 @@
  *      force.
  *  G3  A motion names the number of decisions made before it, and each decision ends all open motions. So approvals from an earlier
  *      situation decide nothing, two contradictory motions are never both decided, and neither a motion nor its approvals can be replayed.
+ *      Amendments drop motions without a decision, so from protocol version 4 on a motion also names a step (steps.ts).
  *  G4  A validator has at most two open motions, so it cannot use up the room of the others.
  *  G5  A measure must be valid on top of everything already decided (measure-rules.ts).
  *  G6  A change of the validator set ends all open motions, because approvals name places in the old set.
@@ -17,15 +18,16 @@
  */
 import { equalBytes, ok, quorum, type Result, refuse, toHex } from '../base/index.ts'
 import { withDecided, withoutLapsed } from './acceptance.ts'
-import { genesisAt, setEnds, validatorsAt } from './amendments.ts'
+import { type Amendment, genesisAt, setEnds, validatorsAt } from './amendments.ts'
 import { convictionOf } from './evidence.ts'
 import { encodeGovernance, type Governance, type OpenMotion } from './governance-ssz.ts'
 import { type ChangeLog, governanceKey } from './image.ts'
 import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR } from './limits.ts'
 import type { Measure } from './measure.ts'
 import { checkContent, isSame, noticeBlocks } from './measure-rules.ts'
-import { rulesOf, type VersionRules } from './protocol-version.ts'
+import { RELEASE, type Release, rulesOf, type VersionRules } from './protocol-version.ts'
 import type { State } from './state.ts'
+import { checkStep } from './steps.ts'
 import type { Checked, Rejection, TransactionOf } from './transaction.ts'
 import type { Genesis } from './types.ts'
 
@@ -35,7 +37,10 @@ export function governance(state: State): Governance {
 
 /** The protocol version of a block at or above the state's head, according to the decisions so far. */
 export function protocolVersionAt(state: State, height: number): number {
-  const { version, upgrade } = governance(state)
+  return versionAt(governance(state), height)
+}
+
+function versionAt({ version, upgrade }: Governance, height: number): number {
   return upgrade !== undefined && height >= upgrade.from ? upgrade.version : version
 }
 
@@ -56,6 +61,8 @@ export function checkMotion(state: State, motion: TransactionOf<'motion'>): Chec
   const { decisions, motions } = governance(state)
   if (motion.decisions !== decisions)
     return refuse('stale-motion', `made for decision ${motion.decisions + 1}, the next is ${decisions + 1}`)
+  const step = checkStep(motion, motionStep(state.inside, state.head.height + 1, state.release))
+  if (!step.ok) return step
   const measure = checkMeasure(state, motion.measure)
   if (!measure.ok) return measure
   const same = motions.find((open) => isSame(open.measure, motion.measure))
@@ -68,6 +75,16 @@ export function checkMotion(state: State, motion: TransactionOf<'motion'>): Chec
         'too-many-motions',
         `${own} motions of this validator are open: wait until they are decided or over`,
       )
+}
+
+/** Returns the step that a motion in the block at `height` must name: the number of amendments in force [G3]. */
+export function motionStep(
+  decided: { readonly governance: Governance; readonly amendments: readonly Amendment[] },
+  height: number,
+  release: Release = RELEASE,
+): number {
+  if (rulesOf(release, versionAt(decided.governance, height))?.hasSafeguards !== true) return 0
+  return decided.amendments.filter(({ measure, isAccepted }) => isAccepted && measure.from <= height).length
 }
 
 /** Checks that the next block may contain this approval [G1]. */

@@ -50,11 +50,12 @@ export type { Conviction, SignedContent, StatementSlot } from './evidence-ssz.ts
 export { exchangeFault, preparedElection } from './exchange.ts'
 export { type Execution, executeBlock, executeWholeBlock, neededBallots } from './execute.ts'
 export { DEFAULT_PARAMETERS, genesisFile, networkIdOf, parametersFault, parseGenesis } from './genesis.ts'
-export { governance, lastChance, protocolVersionAt } from './governance.ts'
+export { governance, lastChance, motionStep, protocolVersionAt } from './governance.ts'
 export type { Governance, OpenMotion, Upgrade } from './governance-ssz.ts'
 export * from './growth.ts'
 export {
   MAX_AMENDMENTS,
+  MAX_BALLOTS_PER_MINUTE,
   MAX_BLOCK_BYTES,
   MAX_BLOCK_TRANSACTIONS,
   MAX_CEREMONY_BYTES,
@@ -95,7 +96,8 @@ export {
   proveOutline,
   verifyOutline,
 } from './outline.ts'
-export { agreedTotals, splitStrikes } from './paper.ts'
+export { splitStrikes } from './paper.ts'
+export { agreedTotals, excessOverRoll, openStatements } from './paper-totals.ts'
 export { splitRoll } from './pending-roll.ts'
 export * from './poll.ts'
 export * from './proofs.ts'
@@ -125,6 +127,7 @@ export {
   validatorsRoot,
   voterNumber,
 } from './state.ts'
+export { atStep, withStep } from './steps.ts'
 export * from './subjects.ts'
 export { awaitedFor } from './ticket-batches.ts'
 export * from './ticket-evidence.ts'

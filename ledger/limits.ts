@@ -79,6 +79,12 @@ export const ELECTIONS_DEPTH = 20
 export const MAX_ELECTIONS: number = 2 ** ELECTIONS_DEPTH
 /** Elections that are neither tallied nor abandoned. Each block checks all of them for openings and closings. */
 export const MAX_LIVE_ELECTIONS = 4096
+/** Maximum live elections of one administrator for each place that is still free. One alone can have 3,072. */
+export const LIVE_SHARE = 3
+/** Maximum drafts of one administrator in a day. The validators have months to remove one that wants to fill the state. */
+export const MAX_DRAFTS_PER_DAY = 4096
+/** Maximum closing time: the end of the year 9999. Later times have no ordinary written form. */
+export const MAX_CLOSING_MS = 253_402_300_799_999
 /** In the first attempt, each step may take a third of the time until the opening. After four steps, about a fifth remains for further attempts. */
 export const FIRST_ATTEMPT_FRACTION = 3
 /** A step takes at most a day. Trustees are daemons, so a missing one needs an operator, who should know soon. */
@@ -121,6 +127,8 @@ export const CHUNK_ENTRIES: number = 2 ** CHUNK_DEPTH
 /** Number of chunks in the largest roll. */
 export const ROLL_CHUNKS_DEPTH: number = ROLL_DEPTH - CHUNK_DEPTH
 export const MAX_ROLL_CHUNKS: number = 2 ** ROLL_CHUNKS_DEPTH
+/** Maximum times that a registrar replaces its roll. Each time drops the others' signatures, so it must not go on for ever. */
+export const MAX_ROLL_REPLACEMENTS = 8
 
 // ---- paper ------------------------------------------------------------------------------------------------------------
 
@@ -144,6 +152,8 @@ export const MAX_TICKET_DECRYPTION_BYTES: number = 96 * MAX_BATCH_TICKETS
 /** Ballots on one board, including replaced ones: 500 a second for 24 days. */
 export const BOARD_DEPTH = 30
 export const MAX_BALLOTS: number = 2 ** BOARD_DEPTH
+/** Maximum ballots of one credential in one minute of block time. A person who corrects a mistake needs two or three. */
+export const MAX_BALLOTS_PER_MINUTE = 6
 
 // ---- transactions and blocks --------------------------------------------------------------------------------------------
 

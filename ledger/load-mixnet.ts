@@ -28,7 +28,7 @@ export function loadNumbers(
 export function withMixnet(election: ElectionState, { mixed, parts }: ElectionParts): ElectionState {
   const { record, tally } = election
   const { mixing, phase, draft, decryptions, voted } = record
-  const isMixed = mixing !== undefined && (phase === 'decrypting' || phase === 'tallied')
+  const isMixed = mixing !== undefined && phase !== 'open' && phase !== 'sorting'
   if (!isMixed || tally === undefined) {
     if (mixed.size > 0 || parts.size > 0) damaged('there are shuffles of no mixnet')
     return election

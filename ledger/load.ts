@@ -5,8 +5,9 @@
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
 import { decodeTally } from '../election/index.ts'
 import { decodeAmendments, hasBeenValidator } from './amendments.ts'
+import { loadRecent } from './ballot-rate.ts'
 import { ceremonyRoot, decodeCeremony } from './ceremony-ssz.ts'
-import { checkDraft } from './draft.ts'
+import { checkDraftForm } from './draft.ts'
 import { type ElectionState, electionOf, newElection, STRUCK_OFF, sealed } from './election-state.ts'
 import { convictionOf } from './evidence.ts'
 import { decodeConviction } from './evidence-ssz.ts'
@@ -122,7 +123,7 @@ function loadConvictions(state: State, convicted: ReadonlyMap<number, Uint8Array
 function loadElection(index: number, parts: ElectionParts): ElectionState {
   const record = sound('record', decodeRecord(parts.record ?? damaged('no record')))
   const { draft, administrator } = record
-  sound('the draft', checkDraft(draft))
+  sound('the draft', checkDraftForm(draft))
   const rolls = loadRolls(record, parts)
   const base: ElectionState = {
     ...newElection(index, draft, administrator, { time: 0 }),
@@ -207,8 +208,8 @@ function loadPending(progress: RollProgress, parts: ElectionParts): PendingRoll 
 function loadBoard(
   roll: Roll | undefined,
   { board, strikes: strikers }: ElectionParts,
-  { draft, paper }: ElectionRecord,
-): Pick<ElectionState, 'ballots' | 'seen' | 'counting' | 'voters' | 'voted' | 'strikes'> {
+  { draft, paper, safeguards }: ElectionRecord,
+): Pick<ElectionState, 'ballots' | 'seen' | 'counting' | 'voters' | 'voted' | 'recent' | 'strikes'> {
   const voters = roll?.voters ?? 0
   /** By place on the roll: the position of the voter's last ballot plus one, or 0 if there is none. */
   const last = new Uint32Array(voters)
@@ -235,11 +236,13 @@ function loadBoard(
     if (strikersCount(strikers.get(voter) ?? 0) >= draft.registrarThreshold) return STRUCK_OFF
     return last[voter] === 0 ? undefined : idAt(last[voter]! - 1)
   })
+  const voterAt = (position: number): number => board.at(position)!.place
   return {
     ballots,
     seen,
     counting,
-    voters: votersFrom(board.length(), (position) => board.at(position)!.place),
+    voters: votersFrom(board.length(), voterAt),
+    recent: loadRecent(safeguards?.minute ?? 0, safeguards?.minuteFrom ?? 0, board.length(), voterAt),
     voted: withPlaces(NO_PLACES, placesIn(last)),
     strikes,
   }

@@ -115,11 +115,16 @@ function changeFault(
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them
 const UNREADABLE = /[\u0000-\u001f\u007f-\u009f\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff0-\uffff]/
 
+/** Whether a name has none of these characters. */
+export function isReadableName(name: string): boolean {
+  return !UNREADABLE.test(name)
+}
+
 function holderFault(
   isValidator: boolean,
   { name, publicKey, addresses }: GenesisValidator,
 ): string | undefined {
-  if (name.length === 0 || name.length > limits.MAX_NAME_LENGTH || UNREADABLE.test(name))
+  if (name.length === 0 || name.length > limits.MAX_NAME_LENGTH || !isReadableName(name))
     return `a name has 1 to ${limits.MAX_NAME_LENGTH} characters that can be read`
   if (!isStrictPublicKey(publicKey)) return `${toHex(publicKey)} is no key`
   if (!isValidator) return addresses.length === 0 ? undefined : 'only validators have addresses'

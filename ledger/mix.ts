@@ -1,5 +1,5 @@
 /** The work of a trustee in a mixnet that takes seconds: shuffles, decryptions, and checks of others' shuffles. Nodes do it on threads. */
-import { assert, bigEndian } from '../base/index.ts'
+import { assert, bigEndian, concat } from '../base/index.ts'
 import type { Random } from '../crypto/index.ts'
 import {
   createShuffle,
@@ -8,7 +8,7 @@ import {
   parseShuffle,
   shuffleProblem,
 } from '../election/any/index.ts'
-import { createPartialDecryption, decodeTally, parseAnyElection } from '../election/index.ts'
+import { createPartialDecryption, decodeTally, parseAnyElection, proveFactors } from '../election/index.ts'
 import type { MixedRows } from './mixing-work.ts'
 import { mixedTally } from './mixnet.ts'
 import { createTicketDecryption, createTicketShuffle, ticketBytes } from './ticket-proofs.ts'
@@ -18,6 +18,8 @@ export type MixJob = { readonly election: string; readonly rows: MixedRows } & (
   | { readonly kind: 'shuffle' }
   /** `tally` has the sums of the other questions, `key` is the trustee's private key, big-endian. It is wiped afterwards. */
   | { readonly kind: 'decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
+  /** The same, followed by the proof of the factors, which protocol version 4 requires. */
+  | { readonly kind: 'proved-decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
   /** Verifies the JSON of a shuffle. */
   | { readonly kind: 'check'; readonly shuffle: string }
   /** The same for a batch of tickets (ticket-batches.ts), which is the only row. */
@@ -35,13 +37,16 @@ export function mix(job: MixJob, random: Random): Uint8Array {
     return createTicketShuffle(election.value, ticketBytes(rows[0] ?? []), random)
   if (job.kind === 'ticket-decryption')
     return createTicketDecryption(election.value, ticketBytes(rows[0] ?? []), takenKey(job), random)
-  if (job.kind === 'decryption') {
+  if (job.kind === 'decryption' || job.kind === 'proved-decryption') {
     const { questions } = election.value
     const sums = decodeTally(questions, job.tally)
     assert(sums.ok, 'a finalised tally is well-formed')
     const key = takenKey(job)
     const tally = mixedTally(questions, sums.value, rows)
-    return encodeLongDecryption(createPartialDecryption(election.value, tally, key, random))
+    const decryption = createPartialDecryption(election.value, tally, key, random)
+    const whole = encodeLongDecryption(decryption)
+    if (job.kind === 'decryption') return whole
+    return concat(whole, proveFactors(election.value, tally, decryption.factors, key, random))
   }
   const shuffle = parseShuffle(job.shuffle)
   const isRight =

@@ -1,12 +1,13 @@
 /** What a trustee needs for its part in a mixnet: the ciphertexts, and a way to publish large shuffles and decryptions. */
 import { sha256 } from '../crypto/index.ts'
-import type { EncryptedTally } from '../election/index.ts'
+import { type EncryptedTally, FACTOR_PROOF_BYTES } from '../election/index.ts'
 import type { Mixnet } from './election-state.ts'
 import { MAX_MIXING_PART_BYTES } from './limits.ts'
 import { tallyToDecrypt } from './mixing.ts'
 import { presentRows } from './mixnet.ts'
 import { verifyAuthor } from './sign.ts'
 import { findElection, type State } from './state.ts'
+import { atStep } from './steps.ts'
 import type { TransactionOf } from './transaction.ts'
 import type { Unsigned } from './transaction-ssz.ts'
 import { allTrustees, placeOfOwner } from './trustees.ts'
@@ -30,17 +31,18 @@ export function mixedTallyOf(state: State, uuid: string): EncryptedTally | undef
 /** Whether the trustee signed this shuffle, as the record says. An archive alone does not prove whose shuffle it is. */
 export function isTrusteesShuffle(
   networkId: Uint8Array,
-  { draft }: Pick<ElectionRecord, 'draft'>,
+  { draft, safeguards }: Pick<ElectionRecord, 'draft' | 'safeguards'>,
   ceremony: Ceremony,
   { owner, signature }: AcceptedShuffle,
   whole: Uint8Array,
 ): boolean {
   const trustee = allTrustees(draft)[placeOfOwner(draft, ceremony, owner)]
   const last = trustee && splitMixing(draft.uuid, trustee.publicKey, whole).at(-1)
-  return last !== undefined && verifyAuthor(networkId, { ...last, signature }).ok
+  const step = safeguards?.shuffleSteps.find((one) => one.owner === owner)?.step ?? 0
+  return last !== undefined && verifyAuthor(networkId, { ...atStep(last, step), signature }).ok
 }
 
-/** Splits the compact form of a shuffle or decryption into parts, to be signed and sent one after the other. */
+/** Splits the compact form of a shuffle or decryption into parts, to be sent one after the other. Each needs `withStep` before it is signed. */
 export function splitMixing(
   uuid: string,
   trustee: Uint8Array,
@@ -51,4 +53,14 @@ export function splitMixing(
     const content = whole.slice(index * MAX_MIXING_PART_BYTES, (index + 1) * MAX_MIXING_PART_BYTES)
     return { kind: 'mixingPart', uuid, trustee, hash, index, content }
   })
+}
+
+/** Splits the outcome of a job `proved-decryption` (mix.ts) into parts. The last one has the proof of the factors. */
+export function splitProvedDecryption(
+  uuid: string,
+  trustee: Uint8Array,
+  proved: Uint8Array,
+): readonly Unsigned<TransactionOf<'mixingPart'>>[] {
+  const parts = splitMixing(uuid, trustee, proved.subarray(0, -FACTOR_PROOF_BYTES))
+  return parts.with(-1, { ...parts.at(-1)!, factorProof: proved.slice(-FACTOR_PROOF_BYTES) })
 }

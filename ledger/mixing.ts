@@ -8,7 +8,8 @@
  *    have decrypted the ballots anyway. So the mixnet adds no weaker place.
  *  - A shuffle or decryption can be larger than a transaction. Its parts come in order. A trustee that begins anew with a first part replaces its earlier parts.
  *
- * Partial decryptions have the same form as shuffles here, because they have a factor for each ballot.
+ * Partial decryptions have the same form as shuffles here, because they have a factor for each ballot. From protocol
+ * version 4 on, parts name their step (steps.ts), and the last part of a decryption has the proof of its factors.
  */
 import { assert, concat, concatAll, equalBytes, ok, refuse, toHex } from '../base/index.ts'
 import { sha256 } from '../crypto/index.ts'
@@ -30,6 +31,7 @@ import {
   ownedDecryptionJson,
   type PartialDecryption,
   payloadHash,
+  verifyFactors,
   verifyPartialDecryption,
 } from '../election/index.ts'
 import type { CeremonyMoment } from './ceremony-time.ts'
@@ -40,11 +42,14 @@ import { listRoot } from './list-tree.ts'
 import { ZERO_ROOT } from './merkle.ts'
 import { castRows, mixedQuestions, mixedTally, presentRows } from './mixnet.ts'
 import { splitResult } from './result.ts'
+import { withFactorProof, withSafeguards } from './safeguards.ts'
+import { afterMixingStep, checkStep, stepOf } from './steps.ts'
 import type { Checked, TransactionOf } from './transaction.ts'
 import {
   areDecryptionsComplete,
   neededOwners,
   ownerOf,
+  placeOfOwner,
   trusteeName,
   trusteePlace,
   trusteesOf,
@@ -134,7 +139,8 @@ function passedOver(
   log: ChangeLog,
 ): ElectionState {
   const { turn } = mixedOf(election).mixing
-  const without = withoutParts(election, turn, log)
+  const place = placeOfOwner(election.record.draft, election.ceremony, turn)
+  const without = afterMixingStep(withoutParts(election, turn, log), place)
   return nextTurn(without, withFault(mixedOf(without).mixing, turn, kind), moment)
 }
 
@@ -146,8 +152,12 @@ function withFault(mixing: Mixing, owner: number, kind: MixingFaultKind): Mixing
 
 type Part = TransactionOf<'mixingPart'>
 
+export const NO_FACTOR_PROOF =
+  'the decryption has no proof of its factors; the trustee needs a newer release of psephos'
+
 /** Checks that this part comes next. The author's signature is verified later, and the whole when all parts are there. */
-export function checkMixingPart(election: ElectionState, { trustee, hash, index, content }: Part): Checked {
+export function checkMixingPart(election: ElectionState, part: Part): Checked {
+  const { trustee, hash, index } = part
   const { record, ceremony, mixnet } = election
   const { draft, phase, mixing, decryptions } = record
   if (mixing === undefined || mixnet === undefined || phase !== 'decrypting')
@@ -171,10 +181,23 @@ export function checkMixingPart(election: ElectionState, { trustee, hash, index,
   const isSame = before !== undefined && equalBytes(before.hash, hash)
   if (index !== (isSame ? before.parts : 0))
     return refuse('wrong-step', `part ${index + 1} of ${name} does not come next`)
-  const expected = Math.min(MAX_MIXING_PART_BYTES, wholeBytes(election) - index * MAX_MIXING_PART_BYTES)
-  return content.length === expected
-    ? ok(undefined)
-    : refuse('malformed', `part ${index + 1} has ${content.length} bytes, not ${expected}`)
+  const step = checkStep(part, stepOf(record, part))
+  return step.ok ? checkContent(election, part) : step
+}
+
+/** Checks the length of a part, and that it has a proof of factors if, and only if, it needs one. */
+function checkContent(election: ElectionState, { index, content, factorProof }: Part): Checked {
+  const { mixing, safeguards } = election.record
+  const left = wholeBytes(election) - index * MAX_MIXING_PART_BYTES
+  const expected = Math.min(MAX_MIXING_PART_BYTES, left)
+  if (content.length !== expected)
+    return refuse('malformed', `part ${index + 1} has ${content.length} bytes, not ${expected}`)
+  const needsProof = safeguards !== undefined && mixing?.turn === 0 && expected === left
+  if (needsProof === (factorProof !== undefined)) return ok(undefined)
+  return refuse(
+    'decryption-invalid',
+    needsProof ? NO_FACTOR_PROOF : 'only the last part of a decryption has a proof',
+  )
 }
 
 /** Length of the shuffle or decryption that the election waits for. */
@@ -193,13 +216,14 @@ function lengthsOf({ ciphertexts }: EncryptedTally): readonly number[] {
 /** Adds a part. The last one completes a shuffle or a decryption, which counts if its proofs verify. */
 export function applyMixingPart(
   election: ElectionState,
-  { trustee, hash, index, content, signature }: Part,
+  { trustee, hash, index, content, signature, step = 0, factorProof }: Part,
   moment: CeremonyMoment,
   log: ChangeLog,
 ): ElectionState {
   const { draft } = election.record
-  const owner = ownerOf(draft, election.ceremony, trusteePlace(draft, trustee)!)!
-  const started = index === 0 ? withoutParts(election, owner, log) : election
+  const place = trusteePlace(draft, trustee)!
+  const owner = ownerOf(draft, election.ceremony, place)!
+  const started = index === 0 ? afterMixingStep(withoutParts(election, owner, log), place) : election
   const { mixing, mixnet } = mixedOf(started)
   const parts = [...(mixnet.parts.get(owner) ?? []), content]
   const received = parts.reduce((sum, { length }) => sum + length, 0)
@@ -217,10 +241,14 @@ export function applyMixingPart(
   const whole = concatAll(parts)
   const complete = withoutParts(started, owner, log)
   const isPromised = equalBytes(sha256(whole), hash)
-  if (mixing.turn === 0) return withDecryption(complete, owner, isPromised ? whole : undefined, log)
+  if (mixing.turn === 0)
+    return withDecryption(complete, owner, isPromised ? whole : undefined, factorProof, log)
   const shuffle = isPromised ? verifiedShuffle(complete, whole) : undefined
   if (shuffle === undefined) return passedOver(complete, 'false-shuffle', moment, log)
-  return withShuffle(complete, shuffle, { whole, signature }, moment, log)
+  const noted = withSafeguards(complete, ({ shuffleSteps }) => ({
+    shuffleSteps: [...shuffleSteps, { owner, step }],
+  }))
+  return withShuffle(noted, shuffle, { whole, signature }, moment, log)
 }
 
 /** The commitment to a further part, after that to the ones before. */
@@ -295,6 +323,7 @@ function withDecryption(
   election: ElectionState,
   owner: number,
   whole: Uint8Array | undefined,
+  factorProof: Uint8Array | undefined,
   log: ChangeLog,
 ): ElectionState {
   const { record, ceremony } = election
@@ -305,14 +334,19 @@ function withDecryption(
   if (
     whole === undefined ||
     decoded?.ok !== true ||
-    !verifyPartialDecryption(election.election!, tally, key, decoded.value).ok
+    !verifyPartialDecryption(election.election!, tally, key, decoded.value).ok ||
+    (factorProof !== undefined &&
+      !verifyFactors(election.election!, tally, key, decoded.value.factors, factorProof))
   )
     return withRecord(election, { mixing: withFault(mixing, owner, 'false-decryption') })
   log.put(mixedKey(election.index, mixing.shuffles.length + record.decryptions.length), whole)
   const json = anyDecryptionJson(record.draft.questions, decoded.value)
   const payload = payloadHash(ownedDecryptionJson(owner, payloadHash(json)))
   const next = withRecord(
-    { ...election, mixnet: { ...mixnet, decryptions: [...mixnet.decryptions, decoded.value] } },
+    {
+      ...withFactorProof(election, owner, factorProof),
+      mixnet: { ...mixnet, decryptions: [...mixnet.decryptions, decoded.value] },
+    },
     {
       decryptions: [...record.decryptions, { owner, decryption: sha256(whole) }],
       board: nextEvent(record.board, 'PartialDecryption', payload).head,
@@ -327,7 +361,7 @@ function withMixedResult(election: ElectionState, tally: EncryptedTally): Electi
   const { questions } = record.draft
   const trustees = trusteesOf(record.draft, ceremony)
   const result = computeAnyResult(questions, trustees, tally, ownedDecryptions(election), record.votedWeight)
-  // Every proof was verified, so this should be impossible. If it happens, this election ends and the network continues.
+  // Only a false factor from before protocol version 4 can cause this. The election ends, and the network continues.
   if (!result.ok)
     return withRecord(election, { phase: 'abandoned', reason: `no result: ${result.error.detail}` })
   const { counts, votes } = splitResult(result.value)

@@ -7,24 +7,27 @@
  *
  * In the list of counting ballots, such a voter has the value {@link STRUCK_OFF}, so every proof of which ballot counts also proves that. A
  * ballot that had counted is subtracted from the tally at once, and never decrypted on its own. sorting.ts removes it from the board.
- *
- * After the closing, each registrar can state the totals of the paper ballots. If the latest statements of enough registrars agree, these
- * totals are the result on paper. Nothing else in the election depends on them.
  */
 import { equalBytes, ok, type Result, refuse, toHex } from '../base/index.ts'
-import { type AnyQuestion, choiceCount, compareCredentials, isLists, isNumbers } from '../election/index.ts'
-import type { TallyChanges } from './apply.ts'
-import { countingBallot, type ElectionState, STRUCK_OFF, withRecord } from './election-state.ts'
+import { compareCredentials } from '../election/index.ts'
+import {
+  countingBallot,
+  type ElectionState,
+  STRUCK_OFF,
+  type TallyChanges,
+  withRecord,
+} from './election-state.ts'
 import { type ChangeLog, strikeKey } from './image.ts'
-import { MAX_STRIKES, MAX_TOTAL_WEIGHT } from './limits.ts'
+import { MAX_STRIKES } from './limits.ts'
 import { type ListTree, valueAt, withValue } from './list-tree.ts'
 import { ZERO_ROOT } from './merkle.ts'
 import { placeOf, weightAt } from './roll.ts'
 import type { Checked, Rejection, TransactionOf } from './transaction.ts'
 import type { Unsigned } from './transaction-ssz.ts'
-import type { ElectionDraft, ElectionRecord, Paper, PaperTotals } from './types.ts'
+import type { ElectionDraft, ElectionRecord, Paper } from './types.ts'
 
-function paperOf({ draft, paper }: ElectionRecord): Paper {
+/** Returns the record's figures about paper, which are all zero before the first strike or statement. */
+export function paperOf({ draft, paper }: ElectionRecord): Paper {
   const none = { named: 0, struck: 0, withdrawn: 0, leftOut: 0, totals: [] }
   return paper ?? { strikesRoot: ZERO_ROOT, lists: draft.registrars.map(() => 0), ...none }
 }
@@ -138,62 +141,4 @@ export function splitStrikes(
     registrar,
     credentials: sorted.slice(i * MAX_STRIKES, (i + 1) * MAX_STRIKES),
   }))
-}
-
-export function checkPaperTotals(
-  { record }: ElectionState,
-  { registrar, number, totals }: TransactionOf<'paperTotals'>,
-): Checked {
-  const own = numberOf(record.draft, registrar)
-  const last = record.paper?.totals.find((stated) => stated.registrar === own)
-  if (number <= (last?.number ?? 0))
-    return refuse('stale-totals', `this registrar has stated totals number ${last?.number ?? 0} since`)
-  const fault = totalsFault(record, totals)
-  return fault === undefined ? ok(undefined) : refuse('totals-invalid', fault)
-}
-
-/** How many votes one ballot can give in a question whose votes are added up. */
-function votesOf(question: AnyQuestion): number {
-  if (isNumbers(question)) return 0
-  return isLists(question) ? choiceCount(question) : Math.max(1, question.max)
-}
-
-function totalsFault({ draft, roll }: ElectionRecord, { ballots, counts }: PaperTotals): string | undefined {
-  if (counts.length !== draft.questions.length)
-    return `counts for ${counts.length} questions, the election has ${draft.questions.length}`
-  for (const [i, question] of draft.questions.entries()) {
-    const row = counts[i]!
-    const place = `question ${i + 1}`
-    if (row.length !== choiceCount(question))
-      return `${place}: ${row.length} counts, there are ${choiceCount(question)} choices`
-    if (row.some((count) => count > MAX_TOTAL_WEIGHT)) return `${place}: a count beyond ${MAX_TOTAL_WEIGHT}`
-    if (roll?.isWeighted === true) continue
-    const most = BigInt(ballots) * BigInt(votesOf(question))
-    if (row.some((count) => count > ballots) || row.reduce((sum, count) => sum + count, 0n) > most)
-      return `${place}: more than ${ballots} ballots can give`
-  }
-  return undefined
-}
-
-export function applyPaperTotals(
-  election: ElectionState,
-  { registrar, number, totals }: TransactionOf<'paperTotals'>,
-): ElectionState {
-  const { record } = election
-  const own = numberOf(record.draft, registrar)
-  const paper = paperOf(record)
-  const others = paper.totals.filter((stated) => stated.registrar !== own)
-  const stated = [...others, { registrar: own, number, totals }].sort((a, b) => a.registrar - b.registrar)
-  return withRecord(election, { paper: { ...paper, totals: stated } })
-}
-
-/** The result on paper: the only totals on which the latest statements of enough registrars agree; undefined if there are none. */
-export function agreedTotals({ draft, paper }: ElectionRecord): PaperTotals | undefined {
-  const words = new Map<string, PaperTotals[]>()
-  for (const { totals } of paper?.totals ?? []) {
-    const text = `${totals.ballots}|${totals.counts.join('|')}`
-    words.set(text, [...(words.get(text) ?? []), totals])
-  }
-  const agreed = [...words.values()].filter(({ length }) => length >= draft.registrarThreshold)
-  return agreed.length === 1 ? agreed[0]![0] : undefined
 }

@@ -12,7 +12,7 @@ import { compareCredentials, payloadHash, publicCredentialsJson, type RollEntry 
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS, MAX_TOTAL_WEIGHT, ROLL_CHUNKS_DEPTH } from './limits.ts'
 import { type ListTree, listRoot, withValue, zeroList } from './list-tree.ts'
 import { buildRoll, ENTRY_BYTES, entryAt, type HashedChunk, hashedChunk, linesOf, type Roll } from './roll.ts'
-import type { Checked, Rejection, Transaction, TransactionOf } from './transaction.ts'
+import type { Checked, Rejection, TransactionOf } from './transaction.ts'
 import type { Unsigned } from './transaction-ssz.ts'
 import type { RollProgress } from './types.ts'
 
@@ -133,13 +133,13 @@ export function progressOf(pending: PendingRoll): RollProgress {
   }
 }
 
-/** Splits a roll into unsigned chunks within the limits. `entries` may have any order. */
+/** Splits a roll into unsigned chunks within the limits. `entries` may have any order. A roll that replaces another needs `withStep`. */
 export function splitRoll(
   uuid: string,
   registrar: Uint8Array,
   entries: readonly RollEntry[],
   isWeighted: boolean,
-): readonly Unsigned<Transaction>[] {
+): readonly Unsigned<Chunk>[] {
   const sorted = [...entries].sort((a, b) => compareCredentials(a.credential, b.credential))
   const rollHash = payloadHash(publicCredentialsJson(sorted, isWeighted))
   const count = Math.ceil(entries.length / CHUNK_ENTRIES)

@@ -12,7 +12,7 @@ import type { TransactionKind } from './transaction.ts'
 
 /** The oldest version that this release supports. A network begins with it unless its genesis file names another one. */
 export const OLDEST_VERSION = 1
-export const NEWEST_VERSION = 3
+export const NEWEST_VERSION = 4
 
 export interface VersionRules {
   /** Whether a block may contain transactions of this kind. A version can add kinds and remove them. */
@@ -21,6 +21,8 @@ export interface VersionRules {
   readonly hasLeastSteps: boolean
   /** Whether an election may ask for lists, rankings and grades. */
   readonly hasAllQuestions: boolean
+  /** Whether the rules against one cheating party apply (safeguards.ts). */
+  readonly hasSafeguards?: boolean
 }
 
 /** The versions that a release supports: the rules of all versions from `oldest` on, in order. */
@@ -45,6 +47,7 @@ const VERSIONS: readonly VersionRules[] = [
   { takes: takenIn(1), hasLeastSteps: false, hasAllQuestions: false },
   { takes: takenIn(2), hasLeastSteps: true, hasAllQuestions: true },
   { takes: takenIn(3), hasLeastSteps: true, hasAllQuestions: true },
+  { takes: takenIn(4), hasLeastSteps: true, hasAllQuestions: true, hasSafeguards: true },
 ]
 
 export const RELEASE: Release = { oldest: OLDEST_VERSION, versions: VERSIONS }

@@ -3,7 +3,7 @@ import type { ContainerType } from '@chainsafe/ssz'
 import { assert, refuse } from '../base/index.ts'
 import * as ssz from '../base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../crypto/index.ts'
-import type { Counts } from '../election/index.ts'
+import { type Counts, FACTOR_PROOF_BYTES } from '../election/index.ts'
 import * as limits from './limits.ts'
 import { QUESTIONS } from './questions-ssz.ts'
 import type {
@@ -15,6 +15,7 @@ import type {
   PaperTotals,
   Party,
   Phase,
+  Safeguards,
   TicketBatch,
   Tickets,
 } from './types.ts'
@@ -54,7 +55,7 @@ export const PAPER_TOTALS: ssz.Schema<PaperTotals> = ssz.container({ ballots: ss
 const PHASES: readonly Phase[] = ['draft', 'frozen', 'open', 'decrypting', 'tallied', 'abandoned', 'sorting']
 const SIGNERS = ssz.listOf(ssz.BYTES32, limits.MAX_REGISTRARS)
 
-const FIELDS: ssz.Fields<Omit<ElectionRecord, 'paper' | 'mixing' | 'tickets'>> = {
+const FIELDS: ssz.Fields<Omit<ElectionRecord, LaterField>> = {
   draft: DRAFT,
   administrator: ssz.BYTES32,
   phase: ssz.oneOf('phase', PHASES),
@@ -164,19 +165,35 @@ const TICKETS: ssz.Schema<Tickets> = ssz.container({
   ),
 })
 
+export const FACTOR_PROOF: ssz.Schema<Uint8Array> = ssz.fixedBytes(FACTOR_PROOF_BYTES)
+const BY_REGISTRAR = ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS)
+const SAFEGUARDS: ssz.Schema<Safeguards> = ssz.container({
+  draftedAt: ssz.UINT64,
+  rollSteps: BY_REGISTRAR,
+  signatureSteps: BY_REGISTRAR,
+  mixingSteps: ssz.listOf(ssz.UINT32, limits.MAX_TRUSTEES),
+  shuffleSteps: ssz.listOf(ssz.container({ owner: ssz.UINT16, step: ssz.UINT32 }), limits.MAX_TRUSTEES),
+  factorProofs: ssz.listOf(ssz.container({ owner: ssz.UINT16, proof: FACTOR_PROOF }), limits.MAX_TRUSTEES),
+  minute: ssz.UINT64,
+  minuteFrom: ssz.UINT32,
+  agreement: ssz.optional(ssz.container({ totals: PAPER_TOTALS, numbers: BY_REGISTRAR })),
+})
+
 /** The fields of a record. */
 export const RECORD_FIELDS: ssz.Fields<ElectionRecord> = {
   ...FIELDS,
   paper: ssz.optional(PAPER),
   mixing: ssz.optional(MIXING),
   tickets: ssz.optional(TICKETS),
+  safeguards: ssz.optional(SAFEGUARDS),
 }
 /** The last fields, which came later than the others. A record has them up to the last one that is present, so it has the same bytes as before they existed. */
-const LATER_FIELDS = ['paper', 'mixing', 'tickets'] as const
+const LATER_FIELDS = ['paper', 'mixing', 'tickets', 'safeguards'] as const
+type LaterField = (typeof LATER_FIELDS)[number]
 const FIRST_FIELDS: number = Object.keys(FIELDS).length
 
 /** The number of fields in the form of a record. */
-export function fieldCount(record: Pick<ElectionRecord, (typeof LATER_FIELDS)[number]>): number {
+export function fieldCount(record: Pick<ElectionRecord, LaterField>): number {
   return FIRST_FIELDS + 1 + LATER_FIELDS.findLastIndex((name) => record[name] !== undefined)
 }
 

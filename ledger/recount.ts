@@ -41,6 +41,12 @@ export function recount(record: ElectionRecord, ceremony: Ceremony): Recounted {
     const verified = belenios.verifyPartialDecryption(election, tally.value, author, decoded.value)
     if (!verified.ok)
       return refuse('result-wrong', `decryption ${owner} does not verify: ${verified.error.detail}`)
+    const proof = record.safeguards?.factorProofs.find((one) => one.owner === owner)?.proof
+    if (
+      proof !== undefined &&
+      !belenios.verifyFactors(election, tally.value, author, decoded.value.factors, proof)
+    )
+      return refuse('result-wrong', `decryption ${owner} has false factors`)
     decryptions.push({ owner, decryption: decoded.value })
   }
   const counts = belenios.computeResult(trustees, tally.value, decryptions, record.votedWeight)

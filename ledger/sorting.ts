@@ -7,6 +7,7 @@
  */
 import { assert } from '../base/index.ts'
 import { nextEvent, payloadHash, sizedTallyJson } from '../election/index.ts'
+import { NO_RECENT_BALLOTS } from './ballot-rate.ts'
 import type { CeremonyMoment } from './ceremony-time.ts'
 import { type ElectionState, isStruckOff, setupHead, withRecord } from './election-state.ts'
 import { valueAt } from './list-tree.ts'
@@ -21,7 +22,8 @@ export function phaseAfterOpen(record: Pick<ElectionRecord, 'paper' | 'tickets'>
 }
 
 /** Closes an open election at its closing time: completes its board, or begins to rebuild it. */
-export function closed(election: ElectionState, moment: CeremonyMoment): ElectionState {
+export function closed(open: ElectionState, moment: CeremonyMoment): ElectionState {
+  const election = { ...open, recent: NO_RECENT_BALLOTS }
   return phaseAfterOpen(election.record) === 'sorting'
     ? withRecord(election, { phase: 'sorting', board: setupHead(election) })
     : ended(election, moment)

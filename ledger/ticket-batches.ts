@@ -16,8 +16,7 @@
  */
 import { assert, equalBytes, ok, refuse, toHex } from '../base/index.ts'
 import { decryptionBytes, shuffleBytes, sortedRow } from '../election/any/index.ts'
-import type { TallyChanges } from './apply.ts'
-import { type ElectionState, type Find, withRecord } from './election-state.ts'
+import { type ElectionState, type Find, type TallyChanges, withRecord } from './election-state.ts'
 import { type ChangeLog, ticketKey } from './image.ts'
 import { MAX_BATCH_TICKETS, MAX_OPEN_BATCHES, MIN_BATCH_TICKETS } from './limits.ts'
 import { struckOff } from './paper.ts'

@@ -18,18 +18,19 @@ export type Transaction =
       /** From `encodeTrusteeKey`. */
       readonly key: Uint8Array
     })
-  | (RegistrarAct & {
-      readonly kind: 'rollChunk'
-      /** SHA-256 of the whole roll's `publicCredentialsJson`: the Belenios credentials hash. */
-      readonly rollHash: Uint8Array
-      readonly isWeighted: boolean
-      /** This chunk's place, 0..count-1. */
-      readonly index: number
-      readonly count: number
-      /** Strictly ascending in the order of the Belenios list (`compareCredentials`), within and across chunks. */
-      readonly entries: readonly RollEntry[]
-    })
-  | (RegistrarAct & { readonly kind: 'rollSignature'; readonly rollHash: Uint8Array })
+  | (RegistrarAct &
+      InStep & {
+        readonly kind: 'rollChunk'
+        /** SHA-256 of the whole roll's `publicCredentialsJson`: the Belenios credentials hash. */
+        readonly rollHash: Uint8Array
+        readonly isWeighted: boolean
+        /** This chunk's place, 0..count-1. */
+        readonly index: number
+        readonly count: number
+        /** Strictly ascending in the order of the Belenios list (`compareCredentials`), within and across chunks. */
+        readonly entries: readonly RollEntry[]
+      })
+  | (RegistrarAct & InStep & { readonly kind: 'rollSignature'; readonly rollHash: Uint8Array })
   /** A registrar strikes off voters who voted on paper; see paper.ts. */
   | (RegistrarAct & {
       readonly kind: 'rollStrike'
@@ -71,10 +72,12 @@ export type Transaction =
       readonly trustee: Uint8Array
       /** From `encodePartialDecryption`. */
       readonly decryption: Uint8Array
+      /** From `proveFactors`. Required from protocol version 4 on, and unknown before. */
+      readonly factorProof?: Uint8Array
       readonly signature: Uint8Array
     }
   /** A part of a trustee's shuffle or decryption in an election with rankings or grades; see mixing.ts. Parts come in order. */
-  | {
+  | (InStep & {
       readonly kind: 'mixingPart'
       readonly uuid: string
       readonly trustee: Uint8Array
@@ -83,8 +86,10 @@ export type Transaction =
       /** This part's place, from 0. */
       readonly index: number
       readonly content: Uint8Array
+      /** From `proveFactors`. From protocol version 4 on the last part of a decryption has it, and no other part. */
+      readonly factorProof?: Uint8Array
       readonly signature: Uint8Array
-    }
+    })
   /** Steps of one attempt at the key ceremony (Belenios specification 4.6); see ceremony.ts. */
   | (CeremonyAct & {
       readonly kind: 'ceremonyCertificate'
@@ -122,17 +127,22 @@ export type Transaction =
   /** Proof that a validator signed two statements for one slot; see evidence.ts. It needs no author, because the accused signed both statements. */
   | (Equivocation & { readonly kind: 'evidence' })
   /** A validator makes a motion for a measure and thereby approves it; see governance.ts. */
-  | (ValidatorAct & {
-      readonly kind: 'motion'
-      /** Number of decisions before the one that the motion is for. */
-      readonly decisions: number
-      readonly measure: Measure
-    })
+  | (ValidatorAct &
+      InStep & {
+        readonly kind: 'motion'
+        /** Number of decisions before the one that the motion is for. */
+        readonly decisions: number
+        readonly measure: Measure
+      })
   /** `motion` is the id of the motion's transaction. */
   | (ValidatorAct & { readonly kind: 'approval'; readonly motion: Uint8Array })
   /** A validator accepts the seat that a measure gives it, decided at this height; see acceptance.ts. */
   | (ValidatorAct & { readonly kind: 'acceptance'; readonly decided: number })
 
+interface InStep {
+  /** The step for which the transaction was signed, from protocol version 4 on (steps.ts). Absent for step 0. */
+  readonly step?: number
+}
 interface RegistrarAct {
   readonly uuid: string
   readonly registrar: Uint8Array
@@ -194,6 +204,7 @@ export type RejectionCode =
   | 'unknown-credential'
   | 'ballot-exists'
   | 'board-full'
+  | 'too-often'
   | 'ballot-invalid'
   | 'not-open'
   | 'decryption-exists'

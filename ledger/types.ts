@@ -277,6 +277,32 @@ export interface TicketBatch {
   readonly decryptions: readonly { readonly owner: number; readonly factors: Uint8Array }[]
 }
 
+/** Paper totals on which enough registrars have agreed; see paper-totals.ts. */
+export interface PaperAgreement {
+  readonly totals: PaperTotals
+  /** The number of each registrar's latest statement at that moment, or 0. Only later statements can replace the totals. */
+  readonly numbers: readonly number[]
+}
+
+/** What protocol version 4 adds to a record; see safeguards.ts. */
+export interface Safeguards {
+  /** Time of the block with the draft; 0 if that block had an older version. */
+  readonly draftedAt: number
+  /** By registrar: the step of its next roll, and that of its signatures; see steps.ts. */
+  readonly rollSteps: readonly number[]
+  readonly signatureSteps: readonly number[]
+  /** By the trustee's place: the step of its next shuffle or decryption. */
+  readonly mixingSteps: readonly number[]
+  /** The step that each accepted shuffle named, which its signature covers. Shuffles of older versions are missing. */
+  readonly shuffleSteps: readonly { readonly owner: number; readonly step: number }[]
+  /** The proof of each accepted decryption's factors (`election/factor-proof.ts`). Decryptions of older versions have none. */
+  readonly factorProofs: readonly { readonly owner: number; readonly proof: Uint8Array }[]
+  /** The minute since 1970 that had the last ballot, and the position on the board of its first ballot. */
+  readonly minute: number
+  readonly minuteFrom: number
+  readonly agreement?: PaperAgreement
+}
+
 /** One election as the state commits to it. Its `hash_tree_root` is a leaf of the state. It stays small, because it has only the roots of large lists. */
 export interface ElectionRecord {
   readonly draft: ElectionDraft
@@ -324,6 +350,8 @@ export interface ElectionRecord {
   readonly mixing?: Mixing
   /** Present once a registrar has struck off a ticket. */
   readonly tickets?: Tickets
+  /** Present if the rules of protocol version 4 apply to the election. */
+  readonly safeguards?: Safeguards
 }
 
 /** A key of the state's durable image with its new value (undefined: removed). Storage does not interpret them. */

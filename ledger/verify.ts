@@ -10,6 +10,7 @@ import {
   decodePartialDecryption,
   type Place,
   verifyAnyBallots,
+  verifyFactors,
   verifyPartialDecryption,
 } from '../election/index.ts'
 import type { Find } from './election-state.ts'
@@ -112,7 +113,13 @@ function verifyDecryption(find: Find, transaction: TransactionOf<'partialDecrypt
   if (!decoded.ok) return refuse('decryption-invalid', `of ${author}: ${decoded.error.detail}`)
   const key = verificationKeyOf(record.draft, ceremony, owner)
   const verified = verifyPartialDecryption(found.election, found.tally, key, decoded.value)
-  if (verified.ok) return ok(undefined)
-  const { code, detail, place: where } = verified.error
-  return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${inWords(where)}`)
+  if (!verified.ok) {
+    const { code, detail, place: where } = verified.error
+    return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${inWords(where)}`)
+  }
+  const { factorProof } = transaction
+  return factorProof === undefined ||
+    verifyFactors(found.election, found.tally, key, decoded.value.factors, factorProof)
+    ? ok(undefined)
+    : refuse('decryption-invalid', `of ${author}: the proof of its factors does not verify`)
 }

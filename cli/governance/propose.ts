@@ -2,7 +2,9 @@
 import { ok, type Result, toHex } from '../../base/index.ts'
 import type { Genesis, Measure, Office, OpenMotion } from '../../ledger/index.ts'
 import {
+  atStep,
   isSame,
+  motionStep,
   newestOf,
   PARAMETER_NAMES,
   RELEASE,
@@ -78,7 +80,8 @@ async function propose(
     const { decisions, motions } = read.governance
     if (options.at === undefined) requireNew(measure, motions)
     const unsigned = { kind: 'motion', validator: validator.publicKey, decisions, measure } as const
-    const motion = signTransaction(connection.trust.networkId, unsigned, validator.privateKey)
+    const step = motionStep(read, read.height + 1)
+    const motion = signTransaction(connection.trust.networkId, atStep(unsigned, step), validator.privateKey)
     await decide(connection, motion, { id: transactionId(motion), measure, decisions }, options, context)
   })
 }

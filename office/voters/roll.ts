@@ -9,6 +9,7 @@ import {
   signTransaction,
   splitRoll,
   type Transaction,
+  withStep,
 } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, ofFile, orFail } from '../error.ts'
@@ -159,12 +160,13 @@ export async function publishRoll(
   timeoutS: number,
   onProgress: (line: string) => void,
 ): Promise<void> {
+  const { record: before } = orFail(await connection.client.election(uuid))
   const chunks = splitRoll(uuid, registrar.publicKey, roll.entries, roll.isWeighted).map((chunk) =>
-    signTransaction(connection.trust.networkId, chunk, registrar.privateKey),
+    signTransaction(connection.trust.networkId, withStep(before, chunk), registrar.privateKey),
   )
   for (let from = 0; from < chunks.length; from += CHUNKS_AT_ONCE) {
     const upTo = Math.min(from + CHUNKS_AT_ONCE, chunks.length)
-    const isThere = (record: ElectionRecord): boolean => (standingOf(record, roll)?.received ?? 0) >= upTo
+    const isThere = (record: ElectionRecord): boolean => receivedOf(record, roll, registrar.publicKey) >= upTo
     await sendChunks(connection, chunks.slice(from, upTo))
     orFail(await connection.client.waitFor(uuid, isThere, timeoutS * 1000))
     onProgress(`roll: chunk ${upTo} of ${chunks.length} is final`)
@@ -196,7 +198,8 @@ export async function signRoll(
   timeoutS: number,
 ): Promise<ElectionRecord> {
   const body = { kind: 'rollSignature', uuid, registrar: publicKey, rollHash: roll.hash } as const
-  const transaction = signTransaction(connection.trust.networkId, body, privateKey)
+  const { record: before } = orFail(await connection.client.election(uuid))
+  const transaction = signTransaction(connection.trust.networkId, withStep(before, body), privateKey)
   const hasSigned = (record: ElectionRecord): boolean => {
     const standing = standingOf(record, roll)
     return standing?.accepted === true || standing?.signers.some((one) => equalBytes(one, publicKey)) === true
@@ -209,18 +212,26 @@ export async function signRoll(
 
 /** A published roll on the chain. */
 interface Standing {
-  /** Whether the election has accepted it. Then all chunks were received. */
+  /** Whether the election has accepted it. */
   readonly accepted: boolean
-  readonly received: number
   readonly signers: readonly Uint8Array[]
 }
 
-/** Undefined if nobody has published the roll. */
+/** Undefined if no registrar has published the whole roll. An unfinished one may be anything under this hash. */
 function standingOf({ roll: accepted, rolls }: ElectionRecord, { hash }: RollFile): Standing | undefined {
   if (accepted !== undefined && equalBytes(accepted.hash, hash))
-    return { accepted: true, received: Number.POSITIVE_INFINITY, signers: accepted.signers }
-  const progress = rolls.find((roll) => equalBytes(roll.hash, hash))
-  return progress && { accepted: false, received: progress.received, signers: progress.signers }
+    return { accepted: true, signers: accepted.signers }
+  const complete = rolls.find((roll) => equalBytes(roll.hash, hash) && roll.received === roll.chunks)
+  return complete && { accepted: false, signers: complete.signers }
+}
+
+/** Counts the chunks of a roll that this registrar need not send any more. */
+function receivedOf(record: ElectionRecord, roll: RollFile, registrar: Uint8Array): number {
+  if (standingOf(record, roll) !== undefined) return Number.POSITIVE_INFINITY
+  const own = record.rolls.find(
+    (one) => equalBytes(one.registrar, registrar) && equalBytes(one.hash, roll.hash),
+  )
+  return own?.received ?? 0
 }
 
 export interface RollCheckOptions extends NetworkOptions, VoterOptions {

@@ -1,7 +1,9 @@
 /** Builds motions and approvals of named validators, and releases that know other protocol versions. */
 import {
+  atStep,
   governance,
   type Measure,
+  motionStep,
   type Office,
   type OfficeChange,
   RELEASE,
@@ -32,7 +34,8 @@ export function aMotionFor(
   decisions: number = governance(state).decisions,
 ): TransactionOf<'motion'> {
   const motion = { kind: 'motion', validator: keyOf(name), decisions, measure } as const
-  return signed(networkId, motion, name) as TransactionOf<'motion'>
+  const step = motionStep(state.inside, state.head.height + 1, state.release)
+  return signed(networkId, atStep(motion, step), name) as TransactionOf<'motion'>
 }
 
 /** Creates a change of an office: somebody joins, leaves, or takes over another's seat. The parties are given by name. */

@@ -19,6 +19,7 @@ import {
   encodePartialDecryption,
   encodeTrusteeKey,
   isHomomorphic,
+  proveFactors,
   publicCredential,
   type Question,
   type RollEntry,
@@ -409,6 +410,8 @@ export function aDecryption(
   assert.ok(ceremony)
   const secret = isMandatory ? trusteeScalar(uuid, name) : shareOf(draft, ceremony, name)
   const decryption = createPartialDecryption(beleniosOf(chain, uuid), tally, secret, random)
+  const factorProof =
+    record.safeguards && proveFactors(beleniosOf(chain, uuid), tally, decryption.factors, secret, random)
   const transaction = signed(
     chain.networkId,
     {
@@ -416,6 +419,7 @@ export function aDecryption(
       uuid,
       trustee: keyOf(name),
       decryption: encodePartialDecryption(decryption),
+      ...(factorProof && { factorProof }),
     },
     name,
   )

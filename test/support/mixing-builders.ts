@@ -1,5 +1,6 @@
 /** Builds elections with rankings, lists and grades for tests, and what trustees publish while the ballots are mixed. */
 import { strict as assert } from 'node:assert'
+import { concat } from '../../base/index.ts'
 import {
   createAnyBallot,
   createShuffle,
@@ -7,15 +8,25 @@ import {
   encodeShuffle,
   type PlainAnswer,
 } from '../../election/any/index.ts'
-import { type AnyBallot, type AnyQuestion, createPartialDecryption } from '../../election/index.ts'
 import {
+  type AnyBallot,
+  type AnyQuestion,
+  createPartialDecryption,
+  proveFactors,
+} from '../../election/index.ts'
+import {
+  atStep,
   electionCeremony,
   mixedTallyOf,
   RELEASE,
   type Release,
   rowsToShuffle,
   splitMixing,
+  splitProvedDecryption,
   type Transaction,
+  type TransactionOf,
+  type Unsigned,
+  withStep,
 } from '../../ledger/index.ts'
 import { shareOf } from './ceremony-builders.ts'
 import {
@@ -35,6 +46,8 @@ import {
   thresholdTrustees,
   trusteeScalar,
 } from './ledger-builders.ts'
+
+type Part = Unsigned<TransactionOf<'mixingPart'>>
 
 /** A release whose first version has the rules of version 2, so that tests need not decide on an upgrade. */
 export const WITH_ALL_QUESTIONS: Release = { oldest: 1, versions: RELEASE.versions.slice(1) }
@@ -96,9 +109,7 @@ export function aShuffle(
   const rows = rowsToShuffle(chain.state, uuid)
   assert.ok(rows, 'no ballots are mixed')
   const shuffle = createShuffle(anyBeleniosOf(chain, uuid), rows, seededRandom(`shuffle of ${name}`))
-  return splitMixing(uuid, keyOf(name), change(encodeShuffle(shuffle))).map((part) =>
-    signed(chain.networkId, part, name),
-  )
+  return splitMixing(uuid, keyOf(name), change(encodeShuffle(shuffle))).map(signer(chain, uuid, name))
 }
 
 /** A trustee's decryption of the sums and of the shuffled ballots, in parts. */
@@ -111,14 +122,23 @@ export function aLongDecryption(
   const tally = mixedTallyOf(chain.state, uuid)
   const ceremony = electionCeremony(chain.state, uuid)
   assert.ok(tally && ceremony, 'no ballots are mixed')
-  const { draft } = recordOf(chain, uuid)
+  const { draft, safeguards } = recordOf(chain, uuid)
   const isMandatory = draft.mandatoryTrustees.some((trustee) => trustee.name === name)
   const secret = isMandatory ? trusteeScalar(uuid, name) : shareOf(draft, ceremony, name)
   const random = seededRandom(`decryption of ${name}`)
   const decryption = createPartialDecryption(anyBeleniosOf(chain, uuid), tally, secret, random)
-  return splitMixing(uuid, keyOf(name), change(encodeLongDecryption(decryption))).map((part) =>
-    signed(chain.networkId, part, name),
-  )
+  const whole = change(encodeLongDecryption(decryption))
+  if (safeguards === undefined) return splitMixing(uuid, keyOf(name), whole).map(signer(chain, uuid, name))
+  const proof = proveFactors(anyBeleniosOf(chain, uuid), tally, decryption.factors, secret, random)
+  return splitProvedDecryption(uuid, keyOf(name), concat(whole, proof)).map(signer(chain, uuid, name))
+}
+
+/** Signs the parts of a publication that begins now. All name the step of the first. */
+export function signer(chain: TestChain, uuid: string, name: string): (part: Part) => Transaction {
+  return (part) => {
+    const { step = 0 } = withStep(recordOf(chain, uuid), { ...part, index: 0 })
+    return signed(chain.networkId, atStep(part, step), name)
+  }
 }
 
 /** An election with {@link ALL_TYPES} and its result, on a chain of its own. */

@@ -1,5 +1,7 @@
 /** Limits that no test could reach by filling something: the state is given the size instead. */
+
 import { strict as assert } from 'node:assert'
+import { checkIn } from '../../../ledger/check.ts'
 import {
   buildBlock,
   checkTransaction,
@@ -49,7 +51,7 @@ describe('the ledger takes no more than its limit', () => {
       },
     })
     const check = (length: number, live: number): string =>
-      codeOf(checkTransaction(sized(length, live), draft, state.head.time))
+      codeOf(checkIn(sized(length, live), () => undefined, draft, state.head.time, false))
     assert.equal(check(MAX_ELECTIONS - 1, 0), 'ok')
     assert.equal(check(MAX_ELECTIONS, 0), 'draft-invalid')
     assert.equal(check(MAX_LIVE_ELECTIONS, MAX_LIVE_ELECTIONS - 1), 'ok')

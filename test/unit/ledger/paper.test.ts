@@ -314,7 +314,7 @@ describe('the count of the paper ballots', () => {
 
   it('is what enough registrars agree on by their last words', () => {
     const chain = aChain()
-    const uuid = anOpenElection(chain)
+    const uuid = anOpenElection(chain, { voters: 8 })
     assertRefused(chain, aPaperCount(chain, uuid, 'registrar 1', totals), 'wrong-phase', 'check')
     closeElection(chain, uuid)
     extend(chain, [aPaperCount(chain, uuid, 'registrar 1', { ...totals, ballots: 6 })])
@@ -334,7 +334,7 @@ describe('the count of the paper ballots', () => {
 
   it('has no result where two groups of registrars disagree', () => {
     const chain = aChain()
-    const uuid = anOpenElection(chain, { draft: { registrarThreshold: 1 } })
+    const uuid = anOpenElection(chain, { voters: 8, draft: { registrarThreshold: 1 } })
     closeElection(chain, uuid)
     extend(chain, [aPaperCount(chain, uuid, 'registrar 1', totals)])
     assert.deepEqual(agreedTotals(recordOf(chain, uuid)), totals)
@@ -344,7 +344,7 @@ describe('the count of the paper ballots', () => {
 
   it('T14 is not turned back by what a registrar said before', () => {
     const chain = aChain()
-    const uuid = anOpenElection(chain)
+    const uuid = anOpenElection(chain, { voters: 8 })
     closeElection(chain, uuid)
     const first = aPaperCount(chain, uuid, 'registrar 1', totals)
     extend(chain, [first])
@@ -360,7 +360,7 @@ describe('the count of the paper ballots', () => {
   ] as const)
     it(`is refused with ${what}`, () => {
       const chain = aChain()
-      const uuid = anOpenElection(chain)
+      const uuid = anOpenElection(chain, { voters: 8 })
       closeElection(chain, uuid)
       assertRefused(chain, aPaperCount(chain, uuid, 'registrar 1', wrong), 'totals-invalid', 'check')
     })

@@ -1,0 +1,107 @@
+/** The rules for a new draft that depend on the state. `draft.ts` has the rules that do not. */
+import { equalBytes, ok, refuse, toHex } from '../base/index.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../election/index.ts'
+import { genesisAt } from './amendments.ts'
+import { checkDraft, checkDraftForm } from './draft.ts'
+import type { Find } from './election-state.ts'
+import { nextRules } from './governance.ts'
+import * as limits from './limits.ts'
+import { isReadableName } from './measure-rules.ts'
+import { isRegistered, type State } from './state.ts'
+import type { Checked, TransactionOf } from './transaction.ts'
+import { allTrustees } from './trustees.ts'
+import type { ElectionDraft, Genesis } from './types.ts'
+import { elementAt } from './vector.ts'
+
+const DAY_MS = 86_400_000
+
+/** Checks a draft for a block at `time`. With `hasLimits`, the limits of protocol version 4 apply. */
+export function checkNewDraft(
+  state: State,
+  find: Find,
+  { draft, administrator }: TransactionOf<'draft'>,
+  time: number,
+  hasLimits: boolean,
+): Checked {
+  const { inside } = state
+  const rules = nextRules(state)
+  const genesis = genesisAt(state, state.head.height + 1)
+  if (!isRegistered(genesis.administrators, administrator))
+    return refuse('unknown-administrator', `no administrator has the key ${toHex(administrator)}`)
+  const checked = rules?.hasSafeguards === true ? checkDraftForm(draft) : checkDraft(draft)
+  if (!checked.ok) return checked
+  if (rules?.hasAllQuestions !== true && draft.questions.some(isTyped))
+    return refuse('wrong-version', 'lists, rankings and grades need protocol version 2')
+  if (find(draft.uuid) !== undefined) return refuse('election-exists', `there is an election ${draft.uuid}`)
+  const stranger = draft.registrars.find((key) => !isRegistered(genesis.registrars, key))
+  if (stranger !== undefined)
+    return refuse('unknown-registrar', `no registrar has the key ${toHex(stranger)}`)
+  if (draft.opensAt <= time) return refuse('draft-invalid', 'opensAt must be in the future')
+  if (inside.elections.length >= limits.MAX_ELECTIONS || inside.live.length >= limits.MAX_LIVE_ELECTIONS)
+    return refuse('draft-invalid', 'the network has as many elections as it can hold')
+  if (!hasLimits) return ok(undefined)
+  const fault =
+    faultOfClosing(draft) ??
+    faultOfNames(draft, genesis) ??
+    faultOfShare(state, administrator) ??
+    faultOfRate(state, administrator, time)
+  return fault === undefined ? ok(undefined) : refuse('draft-invalid', fault)
+}
+
+function isTyped(question: AnyQuestion): boolean {
+  return isLists(question) || isNumbers(question)
+}
+
+function faultOfClosing({ closesAt }: ElectionDraft): string | undefined {
+  return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
+}
+
+/** Refuses a trustee with the name of one of the network's validators or trustees, but with another key. */
+function faultOfNames(draft: ElectionDraft, { validators, trustees }: Genesis): string | undefined {
+  const institutions = [...validators, ...trustees].map(({ name, publicKey }) => ({
+    name: comparable(name),
+    publicKey,
+  }))
+  for (const { name, publicKey } of allTrustees(draft)) {
+    if (!isReadableName(name)) return "a trustee's name has characters that cannot be read"
+    const own = comparable(name)
+    const namesakes = institutions.filter((institution) => institution.name === own)
+    if (namesakes.length > 0 && !isRegistered(namesakes, publicKey))
+      return `the trustee "${name}" has the name of one of the network's institutions, but another key; give an outside trustee a name of its own`
+  }
+  return undefined
+}
+
+/**
+ * Drops spaces and the case of ASCII letters. Unicode's tables differ between releases of Node.js, so the ledger cannot
+ * use them. Clients tell outside trustees by their keys, whatever their names look like.
+ */
+function comparable(name: string): string {
+  return name.replaceAll(' ', '').replace(/[A-Z]/g, (letter) => letter.toLowerCase())
+}
+
+/** Leaves places for other administrators: one may have LIVE_SHARE times as many live elections as places are free. */
+function faultOfShare({ inside }: State, administrator: Uint8Array): string | undefined {
+  const most = limits.LIVE_SHARE * (limits.MAX_LIVE_ELECTIONS - inside.live.length)
+  if (inside.live.length < most) return undefined
+  const own = inside.live.filter((index) =>
+    equalBytes(elementAt(inside.elections, index).record.administrator, administrator),
+  )
+  return own.length < most
+    ? undefined
+    : `this administrator has ${own.length} elections under way, which is its share; wait until some have ended`
+}
+
+/** Limits an administrator's drafts in one day of UTC, because an election keeps its place in the state for good. */
+function faultOfRate({ inside }: State, administrator: Uint8Array, time: number): string | undefined {
+  const midnight = time - (time % DAY_MS)
+  const isOfToday = (index: number): boolean =>
+    index >= 0 && (elementAt(inside.elections, index).record.safeguards?.draftedAt ?? -1) >= midnight
+  if (!isOfToday(inside.elections.length - limits.MAX_DRAFTS_PER_DAY)) return undefined
+  let own = 0
+  for (let index = inside.elections.length - 1; isOfToday(index); index--)
+    if (equalBytes(elementAt(inside.elections, index).record.administrator, administrator)) own += 1
+  return own < limits.MAX_DRAFTS_PER_DAY
+    ? undefined
+    : `this administrator has drafted ${own} elections today (UTC); draft this one tomorrow`
+}

@@ -3,7 +3,7 @@
  * exchange while its roll is still being made, and must not trust a registrar for it.
  */
 import { equalBytes, toHex } from '../base/index.ts'
-import { exchangeIn } from '../election/any/index.ts'
+import { type Exchange, exchangeIn } from '../election/any/index.ts'
 import { type AnyElection, electionKey } from '../election/index.ts'
 import { electionOf, electionWith } from './election-state.ts'
 import { structureFault, trusteesOf } from './trustees.ts'
@@ -17,19 +17,60 @@ export function preparedElection(record: ElectionRecord, ceremony: Ceremony): An
   return electionWith(draft, electionKey(trusteesOf(draft, ceremony)))
 }
 
+type Drafted = Pick<ElectionRecord, 'draft' | 'administrator'>
+
 /**
- * Says why an election is no exchange for another one; undefined if it is. Any administrator can draft an election that names another one. So the administrator and
- * the trustees, who together could link voters to credentials, must be the same.
+ * Returns the exchanges that count for an election, each with what its question states. `numbered` has the elections
+ * with the uuids of its exchanges, in the order of their numbers.
+ *
+ * The administrator can draft further exchanges at any time, so lower numbers decide: the first exchange of a weight
+ * fixes the number of groups, and each group has one exchange and then one reserve. A later draft never changes whether
+ * an earlier one counts.
  */
-export function exchangeFault(
-  exchange: Pick<ElectionRecord, 'draft' | 'administrator'>,
-  election: Pick<ElectionRecord, 'draft' | 'administrator'>,
-): string | undefined {
+export function countingExchanges<T extends { readonly record: Drafted }>(
+  election: Drafted,
+  numbered: readonly T[],
+): readonly (Exchange & { readonly found: T })[] {
+  const counting: (Exchange & { readonly found: T })[] = []
+  for (const found of numbered) {
+    const stated = exchangeIn(found.record.draft.questions)
+    if (stated === undefined || exchangeFault(found.record, election) !== undefined) continue
+    if (isVacant(stated, counting)) counting.push({ ...stated, found })
+  }
+  return counting
+}
+
+/** Whether the exchanges with lower numbers leave a place for this one. */
+function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
+  const ofWeight = earlier.filter(({ weight }) => weight === exchange.weight)
+  if (ofWeight.some(({ groups }) => groups !== exchange.groups)) return false
+  const ofGroup = ofWeight.filter(({ group }) => group === exchange.group)
+  return exchange.isReserve ? ofGroup.length === 1 : ofGroup.length === 0
+}
+
+/**
+ * Says why an election cannot be an exchange for another one; undefined if it can. Any administrator can draft an
+ * election that names another one. So the administrator, the trustees, who could link voters to credentials, and the
+ * registrars, who could add voters, must be the same. {@link countingExchanges} also compares exchanges with each other.
+ */
+export function exchangeFault(exchange: Drafted, election: Drafted): string | undefined {
+  const fault = exchangeFaultInVersion3(exchange, election)
+  if (fault !== undefined) return fault
+  if (registrarsText(exchange.draft) === registrarsText(election.draft)) return undefined
+  return 'it has other registrars, or another number of them must sign'
+}
+
+/** The part of {@link exchangeFault} that blocks of protocol version 3 apply. It must never change. */
+export function exchangeFaultInVersion3(exchange: Drafted, election: Drafted): string | undefined {
   const [own, other] = [exchange.draft, election.draft]
   if (exchangeIn(own.questions)?.election !== other.uuid) return 'it is no exchange for this election'
   if (!equalBytes(exchange.administrator, election.administrator)) return 'another administrator drafted it'
   if (trusteesText(own) !== trusteesText(other)) return 'it has other trustees'
   return own.closesAt < other.opensAt ? undefined : 'it closes after the election has opened'
+}
+
+function registrarsText({ registrars, registrarThreshold }: ElectionDraft): string {
+  return JSON.stringify([registrars.map(toHex).sort(), registrarThreshold])
 }
 
 function trusteesText({ mandatoryTrustees, trustees, trusteeThreshold }: ElectionDraft): string {

@@ -21,7 +21,7 @@ import { ok, refuse, toHex } from '../base/index.ts'
 import { type Exchange, exchangeIn, exchangeUuid, groupOf, isReserveOf } from '../election/any/index.ts'
 import { compareCredentials } from '../election/index.ts'
 import { countingBallot, type ElectionState, type Find, withRecord } from './election-state.ts'
-import { exchangeFault } from './exchange.ts'
+import { exchangeFaultInVersion3 } from './exchange.ts'
 import { type ChangeLog, ticketKey } from './image.ts'
 import { MAX_BATCH_TICKETS, MAX_VOTERS } from './limits.ts'
 import { ZERO_ROOT } from './merkle.ts'
@@ -85,7 +85,7 @@ function heldExchanges(election: ElectionState, find: Find): readonly NumberedEx
     const state = exchangeNumbered(election, number, find)
     if (state === undefined) break
     const stated = exchangeIn(state.record.draft.questions)
-    if (stated !== undefined && exchangeFault(state.record, election.record) === undefined)
+    if (stated !== undefined && exchangeFaultInVersion3(state.record, election.record) === undefined)
       all.push({ ...stated, number, state })
   }
   const isNeeded = (reserve: Exchange): boolean =>

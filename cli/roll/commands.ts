@@ -23,7 +23,7 @@ export function defineRoll(program: Command): void {
     )
     .argument('<uuid>', 'the election, not the exchange')
     .requiredOption('--out <dir>', 'a directory for roll.json')
-    .option('--voters <file>', 'the list of all who may vote, to compare their number')
+    .option('--voters <file>', 'the list of all who may vote, to compare their number and weights')
     .listOfPeople()
     .option(...WITHOUT_ABANDONED)
     .explain(`

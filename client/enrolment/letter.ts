@@ -70,16 +70,17 @@ async function openExchange(
       `${uuid} is an election and no exchange: vote with your letter, and exchange nothing`,
     )
   const election = await readElection(reader, stated.election)
-  const fault = exchangeFault(first.record, election.record)
+  const counting = await readExchanges(reader, election)
+  const fault = counting.some((one) => one.read.record.draft.uuid === uuid)
+    ? undefined
+    : (exchangeFault(first.record, election.record) ?? 'it does not count for its election')
   if (fault !== undefined)
     throw new PsephosError(
       'exchange-invalid',
       `exchange ${uuid} would not hide who votes: ${fault}. Do not use it; tell a registrar`,
     )
   const isAbandoned = first.record.phase === 'abandoned'
-  const reserve = isAbandoned
-    ? (await readExchanges(reader, election)).find((one) => isReserveOf(one, stated))
-    : undefined
+  const reserve = isAbandoned ? counting.find((one) => isReserveOf(one, stated)) : undefined
   const read = reserve?.read ?? first
   const problem = problemOf(read, election)
   if (problem !== undefined) throw new PsephosError('not-open', problem)

@@ -39,7 +39,7 @@ async function requireNoFalseExchange(reader: Reader, election: CertifiedElectio
   const uuid = exchangeUuid(election.record.draft.uuid, 0)
   const found = await readIfThere(reader, uuid)
   if (found === undefined || !equalBytes(found.record.administrator, election.record.administrator)) return
-  const fault = exchangeFault(found.record, election.record) ?? 'its question is malformed'
+  const fault = exchangeFault(found.record, election.record) ?? 'it is the reserve of no exchange'
   throw new PsephosError(
     'exchange-invalid',
     `exchange ${uuid} would not hide who votes: ${fault}. Do not enrol; tell a registrar`,
@@ -52,7 +52,7 @@ function requireComplete(uuid: string, exchanges: readonly CertifiedExchange[]):
     const own = exchanges.filter((one) => one.weight === weight)
     const { groups } = own[0]!
     for (let group = 0; group < groups; group++) {
-      const held = own.filter((one) => one.group === group && one.groups === groups)
+      const held = own.filter((one) => one.group === group)
       if (held.length === 0)
         throw new PsephosError(
           'exchange-invalid',

@@ -1,6 +1,6 @@
-/** Finds the exchanges of an election: certified, complete, and none that somebody else drafted. */
+/** Finds the exchanges of an election: certified, complete, and only those that count (`ledger/exchange.ts`). */
 import { type Exchange, exchangeIn, exchangeUuid } from '../../election/any/index.ts'
-import { type ElectionDraft, exchangeFault } from '../../ledger/index.ts'
+import { countingExchanges, type ElectionDraft } from '../../ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE, EXCHANGES_MAX } from '../limits.ts'
 import { type Reader, readElection } from '../reads.ts'
@@ -16,17 +16,23 @@ export async function readExchanges(
   reader: Reader,
   election: CertifiedElection,
 ): Promise<readonly CertifiedExchange[]> {
-  const { uuid } = election.record.draft
-  const found: CertifiedExchange[] = []
+  const numbered = await readNumbered(reader, election.record.draft.uuid)
+  return countingExchanges(election.record, numbered).map(({ found, ...stated }) => ({
+    ...stated,
+    read: found,
+  }))
+}
+
+/** Reads the elections with the uuids of an election's exchanges, up to the first missing number. */
+async function readNumbered(reader: Reader, uuid: string): Promise<readonly CertifiedElection[]> {
+  const found: CertifiedElection[] = []
   // Most elections have no exchange, and these need only one question.
   for (let from = 0, count = 1; from < EXCHANGES_MAX; from += count, count = ELECTORATES_AT_ONCE) {
     const numbers = Array.from({ length: count }, (_, i) => from + i)
     const reads = await Promise.all(numbers.map((number) => readIfThere(reader, exchangeUuid(uuid, number))))
     for (const read of reads) {
       if (read === undefined) return found
-      const stated = exchangeIn(read.record.draft.questions)
-      if (stated !== undefined && exchangeFault(read.record, election.record) === undefined)
-        found.push({ ...stated, read })
+      found.push(read)
     }
   }
   return found

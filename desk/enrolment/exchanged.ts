@@ -49,7 +49,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const { texts, folder: desk, town, work } = visit
   const election = await visitElection(visit, sent.text('election'))
   if (election === undefined) return unknownElection(visit)
-  const { uuid, folder, situation } = election
+  const { uuid, folder, journal, situation } = election
   const place = linkTo('exchanged', { election: uuid })
   if (tasksOf(situation).find(({ id }) => id === 'exchanged')?.state !== 'todo') return { goTo: place }
   const passphrase = sent.exact('passphrase')
@@ -60,8 +60,10 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     async (person) => {
       const out = join(folder.path, 'exchanged')
       await rm(out, { recursive: true, force: true })
+      const { voters } = journal
+      const list = voters && { ...voters.options, voters: join(folder.path, voters.file) }
       // The task waits for all exchanges with voters.
-      const options = { ...town!.options, out, withoutAbandoned: true }
+      const options = { ...town!.options, ...list, out, withoutAbandoned: true }
       const { file } = await writeExchangedRoll(uuid, options, person)
       await signOnce(visit, uuid, file, person)
     },

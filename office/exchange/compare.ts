@@ -1,6 +1,8 @@
 /** Compares a registrar's roll with the exchanges of its election before it is signed. */
 import { equalBytes, toHex } from '../../base/index.ts'
 import type { Client } from '../../client/index.ts'
+import { exchangeIn, groupOf } from '../../election/any/index.ts'
+import { type ElectionRecord, exchangeFault } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } from './credentials.ts'
@@ -20,7 +22,9 @@ export async function requireExchanged(
   options: ExchangeOptions,
   desk: Desk,
 ): Promise<boolean> {
-  const all = orFail(await client.exchanges(orFail(await client.election(uuid))))
+  const election = orFail(await client.election(uuid))
+  await requireSoundExchange(client, election.record, { file, entries })
+  const all = orFail(await client.exchanges(election))
   if (all.length === 0) return false
   const right = await exchangedRoll(uuid, all, options, desk)
   if (equalBytes(rollHash(right), hash)) return true
@@ -34,4 +38,31 @@ export async function requireExchanged(
     'roll-differs',
     `${file} is not the roll that follows from the exchanges of election ${uuid}: ${added} of its voters did not come out of them, and ${missing} are missing. Write the right one with psephos roll exchange ${uuid} --out DIR`,
   )
+}
+
+/** Fails if the roll is for an exchange that does not count for its election, or has a ticket of another group. */
+async function requireSoundExchange(
+  client: Client,
+  record: ElectionRecord,
+  { file, entries }: Omit<OtherRoll, 'hash'>,
+): Promise<void> {
+  const { uuid, questions } = record.draft
+  const stated = exchangeIn(questions)
+  if (stated === undefined) return
+  const election = orFail(await client.election(stated.election))
+  const counting = orFail(await client.exchanges(election))
+  if (!counting.some(({ read }) => read.record.draft.uuid === uuid)) {
+    const fault = exchangeFault(record, election.record) ?? 'the exchanges before it leave no place for it'
+    throw new OfficeError(
+      'roll-differs',
+      `exchange ${uuid} does not count for election ${stated.election}: ${fault}. Do not sign a roll for it; tell the other registrars`,
+    )
+  }
+  // The ledger cannot strike off such a ticket if its owner votes on paper.
+  const strays = entries.filter(({ credential }) => groupOf(credential, stated.groups) !== stated.group)
+  if (strays.length > 0)
+    throw new OfficeError(
+      'roll-differs',
+      `${file} has tickets of another group than that of exchange ${uuid} (${strays.length} of ${entries.length}); use the roll that was made for this exchange`,
+    )
 }

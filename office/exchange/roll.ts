@@ -10,7 +10,7 @@ import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } fro
 export interface ExchangeRollOptions extends ExchangeOptions, VoterOptions {
   /** The directory for roll.json. */
   readonly out: string
-  /** The list of all who may vote, to compare their number. */
+  /** The list of all who may vote, to compare their number and their votes. */
   readonly voters?: string
 }
 
@@ -38,14 +38,34 @@ export async function writeExchangedRoll(
     )
   const roll = await exchangedRoll(uuid, all, options, desk)
   const eligible = list?.voters.length
-  const tickets = roll.exchanges.reduce((sum, one) => sum + one.tickets, 0)
-  if (eligible !== undefined && tickets > eligible)
+  const excess = list && excessOver(list.voters, roll)
+  if (excess !== undefined)
     throw new OfficeError(
       'roll-differs',
-      `${tickets} tickets were exchanged, but ${options.voters} has only ${eligible} people; somebody has added voters. Compare the rolls of the exchanges with the list, and do not sign`,
+      `${excess.tickets} were exchanged, but ${options.voters} has only ${excess.people}; somebody has added voters. Compare the rolls of the exchanges with the list, and do not sign`,
     )
   if (roll.entries.length === 0)
     throw new OfficeError('roll-empty', 'nobody handed in a credential, so nobody could vote')
   const file = await writeRoll(options.out, roll.entries, roll.isWeighted)
   return { ...roll, file, hash: rollHash(roll), ...(eligible !== undefined && { eligible }) }
+}
+
+/**
+ * Finds more tickets than people, in all or of one weight. If there is no such excess, the total weight of the roll is
+ * at most that of the list.
+ */
+function excessOver(
+  voters: readonly { readonly weight: bigint }[],
+  { exchanges }: ExchangedRoll,
+): { readonly tickets: string; readonly people: string } | undefined {
+  const ticketsIn = (some: typeof exchanges): number => some.reduce((sum, one) => sum + one.tickets, 0)
+  if (ticketsIn(exchanges) > voters.length)
+    return { tickets: `${ticketsIn(exchanges)} tickets`, people: `${voters.length} people` }
+  for (const weight of new Set(exchanges.map((one) => one.weight))) {
+    const tickets = ticketsIn(exchanges.filter((one) => one.weight === weight))
+    const people = voters.filter((one) => one.weight === BigInt(weight)).length
+    if (tickets > people)
+      return { tickets: `${tickets} tickets of weight ${weight}`, people: `${people} people of this weight` }
+  }
+  return undefined
 }

@@ -265,7 +265,8 @@ describe('psephos roll exchange', () => {
   it('writes the roll out of all exchanges, and of the reserve of one that was abandoned', async () => {
     const { chain, uuid, right } = heldExchanges()
     await withChainCommands(chain, async ({ run, path, write }) => {
-      const list = write('voters.csv', `name,votes\n${[...'ABCDEFGH'].map((name) => `${name},1\n`).join('')}`)
+      const rows = [...'ABCDEFGH'].map((name, i) => `${name},${i < 5 ? 1 : 5}\n`)
+      const list = write('voters.csv', `name,votes\n${rows.join('')}`)
       const args = ['roll', 'exchange', uuid, '--out', path('roll'), '--voters', list]
       const written = await run(...args)
       assert.equal(written.exitCode, 0, written.stderr)

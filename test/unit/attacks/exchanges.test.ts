@@ -1,0 +1,110 @@
+/** What an administrator tries with further exchanges, in order to add votes. */
+import { strict as assert } from 'node:assert'
+import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../election/any/index.ts'
+import { publicCredential } from '../../../election/index.ts'
+import type { ElectionDraft } from '../../../ledger/index.ts'
+import { writeRoll } from '../../../office/voters/credentials.ts'
+import { withChainCommands } from '../../support/chain-commands.ts'
+import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/exchange-builders.ts'
+import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../../support/exchanges.ts'
+import {
+  aChain,
+  aGenesis,
+  aPreparation,
+  aRoll,
+  extend,
+  GENESIS_TIME,
+  keyOf,
+  secretOf,
+  type TestChain,
+} from '../../support/ledger-builders.ts'
+
+const FRIEND: Partial<ElectionDraft> = { registrars: [keyOf('registrar 3')], registrarThreshold: 1 }
+
+/** Holds an exchange of three voters, and then a further one of an invented voter. Returns the election's uuid. */
+function withFurther(chain: TestChain, weight: bigint, changes: Partial<ElectionDraft>): string {
+  const { election, exchanges } = draftExchanges(chain)
+  const honest = exchangingVoters(exchanges[0]!, 3)
+  openExchange(chain, exchanges[0]!, honest)
+  holdExchange(chain, exchanges[0]!, honest)
+  const further: ElectionDraft = {
+    ...exchanges[0]!,
+    uuid: exchangeUuid(election.uuid, exchanges.length),
+    questions: [exchangeQuestion({ election: election.uuid, weight, group: 0, groups: 1, isReserve: false })],
+    opensAt: GENESIS_TIME + 200_000,
+    closesAt: GENESIS_TIME + 210_000,
+    ...changes,
+  }
+  const { draft, keys } = aPreparation(chain.networkId, further, aRoll(1))
+  extend(chain, [draft])
+  extend(chain, keys)
+  const invented = [{ ticket: secretOf(77), credential: secretOf(78) }]
+  openExchange(chain, further, invented)
+  holdExchange(chain, further, invented)
+  return election.uuid
+}
+
+/** What `roll exchange` prints for a list of four people with one vote each. */
+async function rollAfter(weight: bigint, changes: Partial<ElectionDraft>): Promise<string> {
+  const chain = aChain(aGenesis({ protocolVersion: 3 }))
+  const uuid = withFurther(chain, weight, changes)
+  let printed = ''
+  await withChainCommands(chain, async ({ run, path, write }) => {
+    const list = write('voters.csv', 'name\nAda\nBo\nCy\nDi\n')
+    const made = await run('roll', 'exchange', uuid, '--out', path('roll'), '--voters', list, '--json')
+    printed = made.stdout + made.stderr
+  })
+  return printed
+}
+
+describe('a further exchange', () => {
+  it('adds no votes if it has other registrars than its election', async () => {
+    assert.match(await rollAfter(1000n, FRIEND), /"totalWeight": ?3\b/)
+  })
+
+  it('is found out if the list of voters has too few people of its weight', async () => {
+    assert.match(await rollAfter(1000n, {}), /1 tickets of weight 1000 were exchanged.*only 0 people/)
+  })
+
+  it('counts only once for each weight and group, with the groups of the first one, and as one reserve', async () => {
+    const plans: readonly (readonly [counts: boolean, Partial<Exchange>, Partial<ElectionDraft>?])[] = [
+      [false, {}, { registrarThreshold: 1 }],
+      [false, { isReserve: true }],
+      [true, {}],
+      [false, {}],
+      [false, { group: 1, groups: 2 }],
+      [false, { groups: 2, isReserve: true }],
+      [true, { isReserve: true }],
+      [false, { isReserve: true }],
+      [true, { weight: 2n }],
+    ]
+    const drafts = plans.map(([, stated, changes], number) => anExchangeDraft(number, stated, changes))
+    await withChainCommands(aChainWithExchanges(drafts, false), async ({ run }) => {
+      const shown = await run('election', 'show', ENROLLED.uuid, '--json')
+      const { exchanges } = JSON.parse(shown.stdout) as {
+        readonly exchanges: readonly { readonly uuid: string }[]
+      }
+      assert.deepEqual(
+        drafts.map(({ uuid }) => exchanges.some((one) => one.uuid === uuid)),
+        plans.map(([counts]) => counts),
+      )
+    })
+  })
+
+  it('gets no roll from a registrar, nor does an exchange get the tickets of another group', async () => {
+    const drafts = [0, 0].map((group, number) => anExchangeDraft(number, { group, groups: 2 }))
+    const [stray] = exchangingVoters(anExchangeDraft(2, { group: 1, groups: 2 }), 1)
+    await withChainCommands(aChainWithExchanges(drafts), async ({ run, path, key }) => {
+      const roll = await writeRoll(
+        path('roll'),
+        [{ credential: publicCredential(stray!.ticket), weight: 1n }],
+        false,
+      )
+      const registrar = await key('registrar 1')
+      const publish = async ({ uuid }: ElectionDraft): Promise<string> =>
+        (await run('roll', 'publish', uuid, roll, '--key', registrar)).stderr
+      assert.match(await publish(drafts[1]!), /does not count for election/)
+      assert.match(await publish(drafts[0]!), /tickets of another group/)
+    })
+  })
+})

@@ -6,7 +6,7 @@
  */
 import type { JWK } from 'jose'
 import { concat, fromHex, fromJson, toHex, utf8 } from '../base/index.ts'
-import type { Entry } from '../client/index.ts'
+import type { Entry, HandedTicket } from '../client/index.ts'
 import type { Database, Operation } from '../storage/index.ts'
 import { keyId } from './token.ts'
 
@@ -38,6 +38,12 @@ interface Standing {
   readonly credentials: readonly string[]
 }
 
+/** The person who has handed in a ticket, and whether a proof binds it to the person's log-in. */
+interface Owner {
+  readonly place: number
+  readonly isProven: boolean
+}
+
 interface Waiting {
   readonly entry: NewEntry
   readonly done: (entered: Entered) => void
@@ -51,8 +57,8 @@ const NOTICES = 3
 export class Book {
   readonly #database: Database
   readonly #people = new Map<number, Standing>()
-  /** Places of people by the public credentials of their tickets. */
-  readonly #owners = new Map<string, number>()
+  /** The owners of tickets, by their public credentials. */
+  readonly #owners = new Map<string, Owner>()
   #waiting: Waiting[] = []
   #isWriting = false
   #written: Promise<void> = Promise.resolve()
@@ -189,8 +195,7 @@ export class Book {
     // With a later log-in, an entry that was cancelled stands again.
     if (known?.at === at && known.nonces.includes(nonce))
       return refuse(known.nonces.length === 1 ? 'same' : 'log-in-used')
-    if (credentialsIn(entry).some((one) => (this.#owners.get(one) ?? place) !== place))
-      return refuse('ticket-taken')
+    if (countingIn(entry).some((ticket) => this.#isTaken(ticket, place))) return refuse('ticket-taken')
     const isSecond = at === known?.at
     if (isSecond && known!.nonces.length > 1) return refuse('log-in-used')
     const old = isSecond ? [] : (known?.nonces ?? [])
@@ -208,14 +213,23 @@ export class Book {
     }
   }
 
+  /** Whether another person has a ticket. A copy without a proof does not keep out the person who has the secret. */
+  #isTaken({ credential, proof }: HandedTicket, place: number): boolean {
+    const owner = this.#owners.get(credential)
+    return owner !== undefined && owner.place !== place && (owner.isProven || proof === undefined)
+  }
+
   /** Notes a stored entry in memory. */
   #place(place: number, at: number, nonce: string, entry: Entry): void {
     const known = this.#people.get(place)
     if (known !== undefined && known.at > at) return
     const isSecond = known?.at === at
     const credentials = credentialsIn(entry)
-    if (!isSecond) for (const one of known?.credentials ?? []) this.#owners.delete(one)
-    for (const one of credentials) this.#owners.set(one, place)
+    for (const one of isSecond ? [] : (known?.credentials ?? []))
+      if (this.#owners.get(one)?.place === place) this.#owners.delete(one)
+    for (const ticket of countingIn(entry))
+      if (!this.#isTaken(ticket, place))
+        this.#owners.set(ticket.credential, { place, isProven: ticket.proof !== undefined })
     this.#people.set(place, {
       at,
       nonces: isSecond ? [...known!.nonces, nonce] : [nonce],
@@ -224,11 +238,13 @@ export class Book {
   }
 }
 
-/** The public credentials that count. */
-function credentialsIn({ tickets }: Entry): readonly string[] {
-  return tickets
-    .filter(({ proof, ballot }) => (proof ?? ballot) !== undefined)
-    .map(({ credential }) => credential)
+/** The tickets that count. */
+function countingIn({ tickets }: Entry): readonly HandedTicket[] {
+  return tickets.filter(({ proof, ballot }) => (proof ?? ballot) !== undefined)
+}
+
+function credentialsIn(entry: Entry): readonly string[] {
+  return countingIn(entry).map(({ credential }) => credential)
 }
 
 function keyIn(bucket: number, id: string): Uint8Array {

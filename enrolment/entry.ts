@@ -89,6 +89,8 @@ export class EntryCheck {
     if (at * 1000 < terms.opensAt || at * 1000 > terms.closesAt)
       return refuse('not-open', 'the person logged in before enrolment began or after it ended')
     const person = this.people.find(claims)
+    if (person === undefined && this.people.isUnverified(claims))
+      return refuse('not-on-list', 'the provider does not say that it has verified the e-mail address')
     if (person === undefined) return refuse('not-on-list', 'nobody on the list of voters fits this log-in')
     if (person === 'several')
       return refuse('several-on-list', 'several people on the list of voters fit this log-in')
@@ -108,12 +110,26 @@ export class EntryCheck {
       return refuse('ticket-invalid', 'there is no ticket for the number of votes that the list has')
     if (new Set(own.map(({ exchange }) => exchange?.isReserve)).size < own.length)
       return refuse('ticket-invalid', 'a voter has one ticket, and one in reserve')
+    // A reserve can be held beside the first exchange of another group, and each would give a credential.
+    if (new Set(own.map(({ exchange }) => `${exchange?.group}/${exchange?.groups}`)).size > 1)
+      return refuse('ticket-invalid', 'the ticket in reserve belongs to another group than the first one')
     for (const { ticket, exchange } of own) {
-      const problem = exchange === undefined ? proofProblem(ticket, nonce) : ballotProblem(ticket, exchange)
+      const problem = ticketProblem(ticket, nonce, exchange)
       if (problem !== undefined) return refuse('ticket-invalid', problem)
     }
     return ok(own.map(({ ticket }) => ticket))
   }
+}
+
+/**
+ * Older devices made no proof for the ticket of an exchange, and no longer have its secret. Such a ticket is valid, but
+ * gives way to the same ticket with a proof (`book.ts`, `standing.ts`).
+ */
+function ticketProblem(ticket: HandedTicket, nonce: string, exchange?: KnownExchange): string | undefined {
+  if (exchange === undefined) return proofProblem(ticket, nonce)
+  return (
+    ballotProblem(ticket, exchange) ?? (ticket.proof === undefined ? undefined : proofProblem(ticket, nonce))
+  )
 }
 
 function proofProblem({ election, credential, proof }: HandedTicket, nonce: string): string | undefined {

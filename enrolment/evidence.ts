@@ -25,6 +25,8 @@ export interface EvidenceHead {
   readonly electionName: string
   /** The name of the desk's registrar. */
   readonly registrar: string
+  /** Public keys of all registrars of the election, in hexadecimal, as the network certified them. Older files have none. */
+  readonly registrars?: readonly string[]
   readonly key: DeskKey
   readonly providerKeys: readonly JWK[]
 }
@@ -37,8 +39,10 @@ const HEAD: z.ZodType<EvidenceHead> = z.object({
     ...{ opensAt: z.number(), closesAt: z.number(), issuer: z.string() },
     ...{ audiences: z.array(z.string()), acr: z.array(z.string()) },
     ...{ person: z.record(z.string(), z.string()), exchanges: z.array(z.string()) },
+    assignsAddresses: z.boolean().exactOptional(),
   }),
   ...{ electionName: z.string(), registrar: z.string() },
+  registrars: z.array(z.string()).exactOptional(),
   key: z.object({
     ...{ publicKey: z.string(), registrar: z.string() },
     ...{ until: z.number(), signature: z.string() },

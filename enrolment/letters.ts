@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path'
 import { listText } from '../base/index.ts'
+import { type Exchange, isReserveOf } from '../election/any/index.ts'
 import { isUuid, type RollEntry } from '../election/index.ts'
 import { exists } from '../node/home/home.ts'
 import { OfficeError, usageError } from '../office/error.ts'
@@ -31,6 +32,7 @@ export async function readLetters(
   options: readonly string[],
   rolls: ReadonlyMap<string, readonly Enrollee[]>,
   people: People,
+  exchanges: ReadonlyMap<string, Exchange>,
 ): Promise<readonly LetterRoll[]> {
   const known = new Directory<Listed>(people.all)
   const enrolled = new Set([...rolls.values()].flatMap((all) => all.map(({ person }) => person.place)))
@@ -39,6 +41,11 @@ export async function readLetters(
     const { election, directory } = placeOf(option, [...rolls.keys()])
     const register = await registerIn(directory)
     if (!(await exists(register))) {
+      if (exchanges.get(election)?.isReserve !== true)
+        throw new OfficeError(
+          'letters-invalid',
+          `${directory} has no register, so its letters belong to no person on the list; ask for register.csv of these letters`,
+        )
       const { entries } = await readRoll(join(directory, 'roll.json'))
       letters.push({ election, people: [], unnamed: entries })
       continue
@@ -57,10 +64,44 @@ export async function readLetters(
         'letters-invalid',
         `${listText(twice)} got a letter and have also logged in, so they could vote twice; make letters only for the people in missing.csv`,
       )
-    for (const { person } of holders) enrolled.add(person.place)
+    for (const { person } of holders) {
+      const problem = holderProblem(person, enrolled, exchanges.get(election))
+      if (problem !== undefined)
+        throw new OfficeError('letters-invalid', `${register}: "${person.name}" ${problem}`)
+      enrolled.add(person.place)
+    }
     letters.push({ election, people: holders, unnamed: [] })
   }
+  requireNamedReserves(letters, exchanges)
   return letters
+}
+
+function holderProblem(
+  { place, weight }: Listed,
+  served: ReadonlySet<number>,
+  exchange?: Exchange,
+): string | undefined {
+  if (served.has(place)) return 'has two letters, and could vote twice'
+  if (exchange === undefined || exchange.weight === weight) return undefined
+  return `has weight ${weight} on the list of voters, but a letter for an exchange of weight ${exchange.weight}`
+}
+
+/** A reserve has no register of its own, so it takes only as many tickets as the register of its first exchange names. */
+function requireNamedReserves(
+  letters: readonly LetterRoll[],
+  exchanges: ReadonlyMap<string, Exchange>,
+): void {
+  for (const [uuid, reserve] of exchanges) {
+    const tickets = letters.filter(({ election }) => election === uuid).flatMap(({ unnamed }) => unnamed)
+    const named = letters
+      .filter(({ election }) => isReserveOf(reserve, exchanges.get(election)!))
+      .flatMap(({ people }) => people)
+    if (tickets.length > named.length)
+      throw new OfficeError(
+        'letters-invalid',
+        `the letters have ${tickets.length} tickets for exchange ${uuid}, which is in reserve, but the register of its first exchange names ${named.length} people; give the letters of both exchanges, each once`,
+      )
+  }
 }
 
 /** `psephos credentials tickets` makes a directory for each exchange, all of which can be named together. */

@@ -1,6 +1,7 @@
 /**
- * Merges the evidence of all desks. A desk can only leave entries out: each entry has a log-in that the identity provider has signed, so nobody can add one or change it.
- * What most desks agree on counts as the terms of the election and as the provider's keys. The result depends only on the files and the list of voters.
+ * Merges the evidence of all desks. Each entry has a log-in that the identity provider has signed, so a desk cannot
+ * invent or change one. What most desks agree on counts as the terms of the election and as the provider's keys, and
+ * decides between entries (`standing.ts`). The result depends only on the files and the list of voters.
  */
 import { createHash } from 'node:crypto'
 import type { JWK } from 'jose'
@@ -10,6 +11,7 @@ import type { VoterList } from '../office/index.ts'
 import { EntryCheck, readEntry } from './entry.ts'
 import { type EvidenceHead, readEntries, readHead } from './evidence.ts'
 import { type Listed, missingColumn, People } from './people.ts'
+import { type Found, standingEntries } from './standing.ts'
 import { exchangesOf, type Terms, termsText } from './terms.ts'
 import { keyId, ProviderKeys } from './token.ts'
 
@@ -26,6 +28,8 @@ export interface MergeFault {
     | 'other-keys'
     | 'entries-invalid'
     | 'entries-missing'
+    | 'entries-disputed'
+    | 'entries-outvoted'
     | 'log-in-used'
     | 'ticket-shared'
   /** The registrar of the desk, if it concerns one. */
@@ -48,31 +52,25 @@ export interface Merged {
   readonly faults: readonly MergeFault[]
 }
 
-interface Found {
-  readonly nonce: string
-  readonly person: Listed
-  readonly at: number
-  readonly tickets: readonly { readonly election: string; readonly credential: string }[]
-  /** The files that have the entry. */
-  readonly files: Set<number>
-}
-
 export interface MergeSteps {
   /** Called after each entry. */
   readonly onEntry?: (done: number) => void
+  /** Public keys of the election's registrars in hexadecimal, if the caller has read them from the network. */
+  readonly registrars?: readonly string[] | undefined
 }
 
 /** Merges files of {@link writeEvidence}. */
 export async function mergeEvidence(
   paths: readonly string[],
   voters: VoterList,
-  { onEntry }: MergeSteps = {},
+  { onEntry, registrars }: MergeSteps = {},
 ): Promise<Merged> {
   // In an order that does not depend on the command.
   const files = (await Promise.all(paths.map(async (path) => ({ path, head: await readHead(path) })))).sort(
     (a, b) => (a.head.key.registrar < b.head.key.registrar ? -1 : 1),
   )
   refuseDoubles(files)
+  refuseStrangers(files, registrars)
   const heads = files.map(({ head }) => head)
   const { terms, faults: differing } = commonTerms(heads)
   const { keys, faults: unknownKeys } = commonKeys(heads)
@@ -82,7 +80,7 @@ export async function mergeEvidence(
       'column-missing',
       `the list of voters has no column "${missing}", which the desks compare with log-ins`,
     )
-  const people = new People(voters, terms.person)
+  const people = new People(voters, terms.person, terms.assignsAddresses)
   const check = new EntryCheck(terms, people, new ProviderKeys(keys))
   const entries = new Map<string, Found | string>()
   const faults: MergeFault[] = [...differing, ...unknownKeys]
@@ -102,7 +100,8 @@ export async function mergeEvidence(
       })
   }
   const valid = [...entries.values()].filter((one) => typeof one !== 'string')
-  const standing = withoutShared(latest(valid, faults), faults)
+  const { standing, faults: conflicts } = standingEntries(valid, files.length)
+  faults.push(...conflicts)
   for (const [file, { registrar }] of heads.entries()) faults.push(...missingIn(file, registrar, standing))
   return {
     ...{ terms, electionName: heads[0]!.electionName, desks: heads.map(({ registrar }) => registrar) },
@@ -128,6 +127,7 @@ async function judge(
       ? {
           ...{ nonce: identified.value.nonce, person: identified.value.person, at: identified.value.at },
           files: new Set<number>(),
+          isProven: tickets.value.every(({ proof }) => proof !== undefined),
           tickets: tickets.value.map(({ election, credential }) => ({ election, credential })),
         }
       : tickets.ok
@@ -147,6 +147,23 @@ function refuseDoubles(files: readonly File[]): void {
     'evidence-twice',
     `${path} is the second file from the desk of ${head.registrar}; give the newer one only, so that each desk counts once`,
   )
+}
+
+/**
+ * Any key can sign the key of a desk, so one registrar could bring several files and be "most desks". Each file names
+ * the registrars of the election, and one honest file is enough to keep out all other keys.
+ */
+function refuseStrangers(files: readonly File[], certified: readonly string[] | undefined): void {
+  for (const { path, head } of files) {
+    const lacks = (keys: readonly string[] | undefined): boolean =>
+      keys?.includes(head.key.registrar) === false
+    const witness = certified === undefined ? files.find((one) => lacks(one.head.registrars)) : undefined
+    if (witness === undefined && !lacks(certified)) continue
+    throw new OfficeError(
+      'evidence-invalid',
+      `${path} is from a desk of the key ${head.key.registrar}, which is no registrar of this election according to ${witness?.path ?? 'the network'}; leave out the file that is wrong, and tell the other registrars`,
+    )
+  }
 }
 
 /** The terms that more than half of the desks have. */
@@ -193,16 +210,17 @@ function commonKeys(heads: readonly EvidenceHead[]): {
   readonly keys: readonly JWK[]
   readonly faults: readonly MergeFault[]
 } {
-  const seen = new Map<string, { readonly key: JWK; readonly by: string[] }>()
+  const seen = new Map<string, { readonly key: JWK; readonly by: string[]; readonly kids: Set<unknown> }>()
   for (const { providerKeys, registrar } of heads)
-    for (const [id, key] of new Map(providerKeys.map((one) => [keyId(one), one]))) {
-      const known = seen.get(id) ?? { key, by: [] }
+    for (const [id, key] of new Map(new ProviderKeys(providerKeys).all.map((one) => [keyId(one), one]))) {
+      const known = seen.get(id) ?? { key, by: [], kids: new Set() }
       known.by.push(registrar)
+      known.kids.add(key.kid)
       seen.set(id, known)
     }
   const isCommon = ({ by }: { readonly by: readonly string[] }): boolean => 2 * by.length > heads.length
   return {
-    keys: [...seen.values()].filter(isCommon).map(({ key }) => key),
+    keys: [...seen.values()].filter(isCommon).map(({ key, kids }) => bareKey(key, kids.size === 1)),
     faults: [...seen.values()]
       .filter((one) => !isCommon(one))
       .flatMap(({ key, by }) =>
@@ -214,48 +232,10 @@ function commonKeys(heads: readonly EvidenceHead[]): {
   }
 }
 
-/** The entry of each person from the latest log-in. Two from one log-in cancel each other. */
-function latest(entries: readonly Found[], faults: MergeFault[]): readonly Found[] {
-  const people = new Map<number, Found[]>()
-  for (const entry of entries) {
-    const { place } = entry.person
-    people.set(place, [...(people.get(place) ?? []), entry])
-  }
-  const cancelled: string[] = []
-  const standing: Found[] = []
-  for (const [, own] of [...people].sort(([a], [b]) => a - b)) {
-    const last = Math.max(...own.map(({ at }) => at))
-    const [one, ...others] = own.filter(({ at }) => at === last)
-    if (others.some(({ nonce }) => nonce !== one!.nonce)) cancelled.push(one!.person.name)
-    else {
-      const same = own.filter(({ nonce }) => nonce === one!.nonce)
-      standing.push({ ...one!, files: new Set(same.flatMap(({ files }) => [...files])) })
-    }
-  }
-  if (cancelled.length > 0)
-    faults.push({
-      ...{ code: 'log-in-used', people: cancelled },
-      detail: 'two entries came from one log-in, so neither counts',
-    })
-  return standing
-}
-
-/** Leaves out people who have handed in the same ticket. */
-function withoutShared(entries: readonly Found[], faults: MergeFault[]): readonly Found[] {
-  const owners = new Map<string, Set<Found>>()
-  for (const entry of entries)
-    for (const { credential } of entry.tickets)
-      owners.set(credential, (owners.get(credential) ?? new Set()).add(entry))
-  const sharing = new Set([...owners.values()].filter(({ size }) => size > 1).flatMap((all) => [...all]))
-  if (sharing.size > 0)
-    faults.push({
-      ...{
-        code: 'ticket-shared',
-        people: entries.filter((one) => sharing.has(one)).map(({ person }) => person.name),
-      },
-      detail: 'they have handed in the same ticket, so none of them is on the roll',
-    })
-  return entries.filter((one) => !sharing.has(one))
+/** Keeps only what the desks agree on. With another name or use, one desk could make a key fit no log-in. */
+function bareKey(key: JWK, isNameCommon: boolean): JWK {
+  const kept = ['kty', 'n', 'e', 'crv', 'x', 'y', ...(isNameCommon ? ['kid'] : [])]
+  return Object.fromEntries(Object.entries(key).filter(([name]) => kept.includes(name)))
 }
 
 function missingIn(file: number, desk: string, entries: readonly Found[]): readonly MergeFault[] {

@@ -29,12 +29,17 @@ export class People {
   /** The headings of the columns that are neither name, votes, number nor e-mail address. */
   readonly headings: readonly string[]
   readonly #claims: readonly string[]
+  readonly #assignsAddresses: boolean
   readonly #lines: readonly number[]
   readonly #found = new Map<string, Listed[]>()
   readonly #empty: Listed[] = []
 
-  /** `rule` names columns that the list has; {@link missingColumn} says which one it does not have. */
-  constructor(list: VoterList, rule: PersonRule) {
+  /**
+   * `rule` names columns that the list has; {@link missingColumn} says which one it does not have. `assignsAddresses`
+   * says that people cannot choose their e-mail addresses at the provider.
+   */
+  constructor(list: VoterList, rule: PersonRule, assignsAddresses = false) {
+    this.#assignsAddresses = assignsAddresses
     this.all = list.voters.map((voter, place) => ({ ...voter, place }))
     this.headings = list.otherColumns
     this.#lines = list.lines
@@ -50,9 +55,17 @@ export class People {
 
   /** Returns the person whom all claims fit. */
   find(claims: Claims): Listed | 'several' | undefined {
+    if (this.isUnverified(claims)) return undefined
     const key = keyOf(this.#claims.map((claim) => claimText(claims, claim)))
     const [person, another] = (key === undefined ? undefined : this.#found.get(key)) ?? []
     return another === undefined ? person : 'several'
+  }
+
+  /** Whether people are found by an e-mail address that they may have typed into their account themselves. */
+  isUnverified({ email_verified: verified }: Claims): boolean {
+    if (this.#assignsAddresses || !this.#claims.includes('email')) return false
+    // Some providers write the claim as a text.
+    return verified !== true && verified !== 'true'
   }
 
   /** Returns the people whom no log-in can find. */
@@ -98,9 +111,7 @@ function readerOf(
   return isName ? ({ name }) => name : undefined
 }
 
-/** Some providers let people write any e-mail address into their account, and say that they have not verified it. */
 function claimText(claims: Claims, claim: string): string {
-  if (claim === 'email' && claims.email_verified === false) return ''
   const value = claims[claim]
   const single: unknown = Array.isArray(value) && value.length === 1 ? value[0] : value
   return typeof single === 'string' || typeof single === 'number' ? String(single) : ''

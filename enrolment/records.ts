@@ -28,7 +28,7 @@ export async function withRecords<T>(
   settings: EnrolmentSettings,
   use: (people: People, book: Book) => Promise<T>,
 ): Promise<T> {
-  const people = new People(await readPeople(settings), settings.person)
+  const people = new People(await readPeople(settings), settings.person, settings.provider.assignsAddresses)
   const copy = join(settings.data, `copy-${randomUUID()}`)
   const [from, staging] = [join(settings.data, 'entries'), `${copy}-files`]
   try {
@@ -106,7 +106,8 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   if (facts === undefined) throw noDesk(data)
   const { electionName, exchanges } = facts
   const terms = termsOf(settings, { network, exchanges })
-  const head = { terms, electionName, registrar: registrarOf(facts, key) }
+  const registrars = facts.registrars.map(([publicKey]) => publicKey)
+  const head = { terms, electionName, registrar: registrarOf(facts, key), registrars }
   return withRecords(settings, (_people, book) => writeEvidence(out, head, book, key))
 }
 

@@ -24,6 +24,8 @@ export interface MakeRollOptions extends VoterOptions {
   readonly format?: TableFormat
   /** Directories with the letters of people who did not log in. */
   readonly letters?: readonly string[]
+  /** Public keys of the election's registrars in hexadecimal, if the caller has read them from the network. */
+  readonly registrars?: readonly string[]
 }
 
 export interface WrittenRoll {
@@ -65,6 +67,7 @@ export async function makeRolls(
   const list = await votersIn(options.voters, options, desk)
   const tell = slowProgress(desk)
   const merged = await mergeEvidence(files, list, {
+    registrars: options.registrars,
     onEntry: (done) => tell(() => `entries: ${done} verified`),
   })
   const { terms, people, faults, enrolled, desks, electionName } = merged
@@ -75,7 +78,7 @@ export async function makeRolls(
     )
   const exchanges = exchangesOf(terms)
   const isExchange = exchanges.size > 0
-  const letters = await readLetters(options.letters ?? [], merged.rolls, people)
+  const letters = await readLetters(options.letters ?? [], merged.rolls, people, exchanges)
   const all = [...merged.rolls].map(([uuid, enrollees]) => {
     const own = letters.filter(({ election }) => election === uuid)
     return {

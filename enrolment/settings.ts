@@ -74,6 +74,8 @@ export interface EnrolmentSettings {
     readonly secretFile?: string
     readonly scopes: readonly string[]
     readonly acr: readonly string[]
+    /** Whether the provider assigns e-mail addresses, so that they count without being verified. */
+    readonly assignsAddresses?: boolean
   }
   /** The desks of the other registrars. */
   readonly desks: readonly { readonly address: string; readonly clientId: string }[]
@@ -128,6 +130,7 @@ const SETTINGS: z.ZodType<Written> = z.strictObject({
     secretFile: TEXT.exactOptional(),
     scopes: z.array(TEXT).max(32).default(['openid', 'profile', 'email']),
     acr: z.array(TEXT).max(16).default([]),
+    assignsAddresses: z.boolean().exactOptional(),
   }),
   desks: z
     .array(z.strictObject({ address: ADDRESS, clientId: TEXT }))

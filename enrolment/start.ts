@@ -68,7 +68,7 @@ export async function startDesk(
   const { settings, key } = options
   const { address, provider: idp } = settings
   const terms = termsOf(settings, options)
-  const people = new People(options.voters, terms.person)
+  const people = new People(options.voters, terms.person, terms.assignsAddresses)
   const { book, strangers } = await Book.open(database, (entry) => placeOf(people, entry))
   if (strangers > 0)
     logger.warn('there are entries of people whom the list of voters no longer has', { entries: strangers })

@@ -16,6 +16,8 @@ export interface Terms extends TokenRule {
   readonly opensAt: number
   readonly closesAt: number
   readonly person: PersonRule
+  /** Whether e-mail addresses count although the provider does not say that it has verified them. */
+  readonly assignsAddresses?: boolean
   /** Belenios' JSON of each exchange. None if tickets are the credentials of the election itself. */
   readonly exchanges: readonly string[]
 }
@@ -61,6 +63,7 @@ export function termsText(terms: Terms): string {
     ...{ network: terms.network, election: terms.election, opensAt: terms.opensAt, closesAt: terms.closesAt },
     ...{ issuer: terms.issuer, audiences: [...audiences].sort(), acr: [...acr].sort() },
     person: Object.entries(person).sort(([a], [b]) => (a < b ? -1 : 1)),
+    assignsAddresses: terms.assignsAddresses === true,
     exchanges: [...exchanges].sort(),
   })
 }
@@ -76,6 +79,7 @@ export function termsOf(
   const { issuer, clientId, acr } = provider
   return {
     ...{ network, election, opensAt, closesAt, acr, person, exchanges },
+    ...(provider.assignsAddresses === true && { assignsAddresses: true }),
     issuer: new URL(issuer).href,
     audiences: [clientId, ...desks.map((desk) => desk.clientId)],
   }

@@ -126,6 +126,7 @@ async function tryProvider(
   const claims = Object.keys(person)
   const { issuer, clientId, scopes, acr } = provider
   const known = await new Provider({ issuer, clientId, scopes, acr, claims, clientSecret }).describe()
+  const needsVerified = claims.includes('email') && provider.assignsAddresses !== true
   const unknown = claims.filter((claim) => known.claims !== undefined && !known.claims.includes(claim))
   return [
     fine(
@@ -138,6 +139,13 @@ async function tryProvider(
             `the provider does not list the claim ${listText(unknown)}; log in once and see whether a person is found`,
           ),
         ]),
+    ...(needsVerified && known.claims?.includes('email_verified') === false
+      ? [
+          warning(
+            'the provider does not list the claim email_verified, without which no e-mail address counts; if people cannot choose their addresses there, set provider.assignsAddresses: true',
+          ),
+        ]
+      : []),
     ...(known.signs
       ? []
       : [problem('the provider signs only with a shared secret, which other registrars cannot check')]),

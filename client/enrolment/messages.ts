@@ -31,12 +31,12 @@ export interface DeskKey {
   readonly signature: string
 }
 
-/** A ticket that a voter hands in. It has a proof if it is a credential of the election itself, and a ballot if it belongs to an exchange. */
+/** A ticket that a voter hands in. It has a proof, and also a ballot if it belongs to an exchange. */
 export interface HandedTicket {
   /** The id (UUID) of the election or exchange. */
   readonly election: string
   readonly credential: string
-  /** `createEnrolment` with the nonce of the log-in as the name. */
+  /** `createEnrolment` with the nonce of the log-in as the name. Older devices make none for an exchange. */
   readonly proof?: string
   /** The ballot of the exchange, as Belenios' JSON. */
   readonly ballot?: string

@@ -25,6 +25,12 @@ import type { HandedTicket } from './messages.ts'
 import { openExchanges, type ReadyExchange } from './open-exchanges.ts'
 import type { PreparedLogIn } from './types.ts'
 
+/** A ticket without its proof, and its private code. */
+interface Drawn {
+  readonly code: string
+  readonly ticket: HandedTicket
+}
+
 /** Makes the credential, its tickets and the nonce of the log-in. */
 export async function prepareLogIn(
   reader: Reader & { readonly random: Random },
@@ -35,21 +41,20 @@ export async function prepareLogIn(
   const credential = createCredential(random)
   const own = publicCredential(credentialSecret(uuid, credential))
   const hidesWhoVotes = exchanges.length > 0
-  const tickets: readonly HandedTicket[] = hidesWhoVotes
+  const drawn: readonly Drawn[] = hidesWhoVotes
     ? chosenExchanges(exchanges, random).map((one) => exchangeTicket(one, own, random))
-    : [{ election: uuid, credential: toHex(own) }]
+    : [{ code: credential, ticket: { election: uuid, credential: toHex(own) } }]
   const salt = random(SALT_BYTES)
   const nonce = logInNonce(
     trust.networkId,
-    tickets.map((ticket) => ({ election: ticket.election, credential: fromHex(ticket.credential)! })),
+    drawn.map(({ ticket }) => ({ election: ticket.election, credential: fromHex(ticket.credential)! })),
     salt,
   )
-  const proven = hidesWhoVotes
-    ? tickets
-    : tickets.map((ticket) => {
-        const { proof } = enrolmentTexts(createEnrolment(uuid, nonce, credential, random))
-        return { ...ticket, proof }
-      })
+  // Desks see tickets and ballots. Without this proof, a desk could hand them in under another log-in.
+  const proven = drawn.map(({ code, ticket }) => {
+    const { proof } = enrolmentTexts(createEnrolment(ticket.election, nonce, code, random))
+    return { ...ticket, proof }
+  })
   const entry = { network: toHex(trust.networkId), tickets: proven, salt: toHex(salt) }
   return { credential, nonce, entry: JSON.stringify(entry), hidesWhoVotes }
 }
@@ -70,23 +75,29 @@ function chosenExchanges(exchanges: readonly ReadyExchange[], random: Random): r
   return chosen
 }
 
-function exchangeTicket(exchange: ReadyExchange, credential: Uint8Array, random: Random): HandedTicket {
+function exchangeTicket(exchange: ReadyExchange, credential: Uint8Array, random: Random): Drawn {
   const { belenios, group, groups } = exchange
-  const secret = drawTicket(belenios, group, groups, random)
+  const code = drawTicket(belenios, group, groups, random)
+  const secret = credentialSecret(belenios.uuid, code)
   const ballot = createExchangeBallot(belenios, secret, credential, random)
-  return { election: belenios.uuid, credential: toHex(ballot.credential), ballot: anyBallotJson(ballot) }
+  const ticket = {
+    election: belenios.uuid,
+    credential: toHex(ballot.credential),
+    ballot: anyBallotJson(ballot),
+  }
+  return { code, ticket }
 }
 
-/** Draws secrets until the ticket of one belongs to the group. Many at once are faster than one by one. */
-function drawTicket({ uuid }: AnyElection, group: number, groups: number, random: Random): bigint {
+/** Draws private codes until the ticket of one belongs to the group. Many at once are faster than one by one. */
+function drawTicket({ uuid }: AnyElection, group: number, groups: number, random: Random): string {
   for (let tries = 0; tries < TRIES_MAX; tries++) {
-    const secrets = Array.from({ length: groups }, () => credentialSecret(uuid, createCredential(random)))
-    const encoded = publicCredentials(secrets)
+    const codes = Array.from({ length: groups }, () => createCredential(random))
+    const encoded = publicCredentials(codes.map((code) => credentialSecret(uuid, code)))
     const size = encoded.length / groups
-    const found = secrets.findIndex(
+    const found = codes.findIndex(
       (_, i) => groupOf(encoded.slice(i * size, (i + 1) * size), groups) === group,
     )
-    if (found !== -1) return secrets[found]!
+    if (found !== -1) return codes[found]!
   }
   assert(false, 'a thousand draws for each group contain a ticket of each')
 }

@@ -75,11 +75,18 @@ export function exchangesWithVoters({
   return isExchange && at >= closesAt ? rolls.map(({ election }) => election) : undefined
 }
 
+/** What evidence is compared with. */
+export interface Expected {
+  readonly voters: StoredList
+  /** Public keys of the election's registrars, in hexadecimal. */
+  readonly registrars: readonly string[]
+}
+
 /** Stores the evidence of a desk, in place of an earlier file of the same desk, and counts again. A file that does not fit the others is not kept. */
 export async function bringEvidence(
   folder: ElectionFolder,
   bytes: Uint8Array,
-  voters: StoredList,
+  expected: Expected,
   desk: Desk,
 ): Promise<void> {
   const directory = folderOf(folder)
@@ -92,7 +99,7 @@ export async function bringEvidence(
       throw new OfficeError('evidence-invalid', `this is the evidence for election ${terms.election}`)
     const name = `${key.publicKey.slice(0, 32)}.evidence`
     const others = (await readdir(directory)).filter((one) => one.endsWith('.evidence') && one !== name)
-    await countAgain(folder, [draft, ...others.map((one) => join(directory, one))], voters, desk)
+    await countAgain(folder, [draft, ...others.map((one) => join(directory, one))], expected, desk)
     await rename(draft, join(directory, name))
   } finally {
     await rm(draft, { force: true })
@@ -102,14 +109,14 @@ export async function bringEvidence(
 async function countAgain(
   folder: ElectionFolder,
   files: readonly string[],
-  voters: StoredList,
+  { voters, registrars }: Expected,
   desk: Desk,
 ): Promise<void> {
   const directory = folderOf(folder)
   const { closesAt, exchanges } = (await readHead(files[0]!)).terms
   const lists = `lists-${randomUUID()}`
   const out = join(directory, lists)
-  const options = { ...voters.options, voters: join(folder.path, voters.file), out }
+  const options = { ...voters.options, voters: join(folder.path, voters.file), out, registrars }
   const made = await makeRolls(files, options, desk).catch((error: unknown) => {
     if (error instanceof OfficeError && error.code === 'nobody-enrolled') return undefined
     throw error

@@ -115,8 +115,9 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (sent.text('does') !== 'sign') {
     const file = await sent.file('evidence')
     if (file === undefined) return screenOf(visit, election, { evidence: texts.enrolment.noFile })
+    const registrars = election.reading.value.record.draft.registrars.map(toHex)
     await work.begin(place, (person) =>
-      bringEvidence(folder, file.bytes, voters, { ...person, warn: () => {} }),
+      bringEvidence(folder, file.bytes, { voters, registrars }, { ...person, warn: () => {} }),
     )
     return { goTo: place }
   }

@@ -39,7 +39,7 @@ export async function someEvidence(
         ? anOpenEntry({ network, election })
         : anExchangedEntry({ network, election }, [...exchangesOf({ exchanges }).values()])
     const claims = { iss: ISSUER, aud: 'desk', email: `${name}@x.example`, auth_time: at, iat: at }
-    const token = await new SignJWT({ ...claims, nonce: open.nonce })
+    const token = await new SignJWT({ ...claims, email_verified: true, nonce: open.nonce })
       .setProtectedHeader({ alg: 'ES256' })
       .sign(privateKey)
     await book.enter({ entry: open.with(token), at, nonce: open.nonce, place, isTold: false })

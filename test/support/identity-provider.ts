@@ -62,7 +62,14 @@ export async function anIdentityProvider(
     clients,
     token: (claims) => {
       const now = Math.floor(Date.now() / 1000)
-      return new SignJWT({ iss: issuer, iat: now, exp: now + 3600, auth_time: now, ...claims })
+      return new SignJWT({
+        iss: issuer,
+        iat: now,
+        exp: now + 3600,
+        auth_time: now,
+        email_verified: true,
+        ...claims,
+      })
         .setProtectedHeader({ alg: 'RS256', kid: 'of-the-test' })
         .sign(privateKey)
     },
@@ -115,7 +122,7 @@ function configurationOf(people: People, clients: readonly string[], key: JWK): 
     interactions: { policy, url: (_context, { uid }) => `${FORM_PATH}${uid}` },
     findAccount: (_context, login) => {
       const own = people[login]
-      return own && { accountId: login, claims: () => ({ sub: login, ...own }) }
+      return own && { accountId: login, claims: () => ({ sub: login, email_verified: true, ...own }) }
     },
     loadExistingGrant: async ({ oidc }) => {
       const grant = new oidc.provider.Grant({

@@ -117,6 +117,7 @@ describe('letters for an exchange', () => {
         [path('letters')],
         new Map(exchanges.map((one) => [one.uuid, []])),
         people,
+        new Map(exchanges.map((one) => [one.uuid, { ...one, election, weight: BigInt(one.weight) }])),
       )
       assert.equal(
         read.reduce((sum, one) => sum + one.people.length, 0),

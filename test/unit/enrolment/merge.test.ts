@@ -43,6 +43,7 @@ function aProvider(): {
         iss: 'https://login.example',
         aud: 'a',
         email: `${name}@x.example`,
+        email_verified: true,
         nonce,
         auth_time: at,
         iat: at,
@@ -141,6 +142,7 @@ describe('the merged evidence of several desks', () => {
       const twice = [await anEntry('Bo'), await anEntry('Bo')]
       const files = [
         await evidence(directory, 'Athens', [old, twice[0]!]),
+        await evidence(directory, 'Corinth', [recent, ...twice]),
         await evidence(directory, 'Sparta', [recent, twice[1]!]),
       ]
       const merged = await mergeEvidence(files, VOTERS)

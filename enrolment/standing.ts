@@ -1,0 +1,115 @@
+/**
+ * Decides which entry stands for each person, when the desks do not hold the same ones.
+ *
+ * A desk gives the nonce to the identity provider, so it can get a person's log-in for tickets of its own. It also sees
+ * the tickets of all voters. So an entry replaces or cancels another one only if most desks hold it: then an honest
+ * desk has checked it, and has told the person.
+ */
+import type { MergeFault } from './merge.ts'
+import type { Listed } from './people.ts'
+
+/** A valid entry in the evidence. */
+export interface Found {
+  readonly nonce: string
+  readonly person: Listed
+  /** When the person logged in, in seconds since 1970. */
+  readonly at: number
+  readonly tickets: readonly { readonly election: string; readonly credential: string }[]
+  /** Whether a proof binds each ticket to the log-in. */
+  readonly isProven: boolean
+  /** The numbers of the files that have the entry. */
+  readonly files: Set<number>
+}
+
+/** An entry with all its copies, which may differ in their tokens and proofs. */
+interface Held extends Found {
+  /** Whether more than half of the desks hold it. */
+  readonly isCommon: boolean
+}
+
+const DETAILS = {
+  'log-in-used': 'two entries came from one log-in, so neither counts',
+  'entries-disputed':
+    'the desks have different entries in their names, and most desks have none of them, so none counts. Ask them how often they logged in, and send them letters',
+  'entries-outvoted':
+    'a later entry in their names does not count, because most desks do not have it. Ask them whether they enrolled again',
+  'ticket-shared':
+    'they have handed in a ticket that another person has handed in, too, so they are not on the roll',
+} as const satisfies Partial<Record<MergeFault['code'], string>>
+
+type Conflict = keyof typeof DETAILS
+
+/** Returns at most one entry for each person, in the order of the list, and the conflicts with the names of people. */
+export function standingEntries(
+  entries: readonly Found[],
+  desks: number,
+): { readonly standing: readonly Found[]; readonly faults: readonly MergeFault[] } {
+  const ofPeople = [...grouped(entries, ({ person }) => [person.place])].sort(([a], [b]) => a - b)
+  const conflicts: { readonly code: Conflict; readonly name: string }[] = []
+  const chosen: Held[] = []
+  for (const [, own] of ofPeople) {
+    const held = [...grouped(own, ({ nonce }) => [nonce]).values()].map((copies) => joined(copies, desks))
+    const { entry, conflict } = choose(held)
+    if (entry !== undefined) chosen.push(entry)
+    if (conflict !== undefined) conflicts.push({ code: conflict, name: own[0]!.person.name })
+  }
+  const losers = losersOfSharedTickets(chosen)
+  for (const one of chosen)
+    if (losers.has(one)) conflicts.push({ code: 'ticket-shared', name: one.person.name })
+  const faults = (Object.keys(DETAILS) as Conflict[]).flatMap((code) => {
+    const people = conflicts.filter((one) => one.code === code).map(({ name }) => name)
+    return people.length === 0 ? [] : [{ code, people, detail: DETAILS[code] }]
+  })
+  return { standing: chosen.filter((one) => !losers.has(one)), faults }
+}
+
+/** Joins the copies of an entry. Its time is the latest one that most desks reach, so one desk cannot move it. */
+function joined(copies: readonly Found[], desks: number): Held {
+  const latestFirst = copies.toSorted((a, b) => b.at - a.at)
+  const isProven = copies.some((one) => one.isProven)
+  const files = new Set<number>()
+  let reached: Found | undefined
+  for (const copy of latestFirst) {
+    for (const file of copy.files) files.add(file)
+    if (2 * files.size > desks) reached ??= copy
+  }
+  return { ...(reached ?? latestFirst[0]!), files, isProven, isCommon: reached !== undefined }
+}
+
+/** Chooses among the entries of one person. */
+function choose(held: readonly Held[]): { readonly entry?: Held; readonly conflict?: Conflict } {
+  if (held.length === 1) return { entry: held[0]! }
+  const [latest, next] = held.filter(({ isCommon }) => isCommon).sort((a, b) => b.at - a.at)
+  if (latest === undefined) {
+    // Any choice could be the entry of a cheating desk, which would then have the person's vote.
+    const isOneLogIn = held.every(({ at }) => at === held[0]!.at)
+    return { conflict: isOneLogIn ? 'log-in-used' : 'entries-disputed' }
+  }
+  if (next?.at === latest.at) return { conflict: 'log-in-used' }
+  const isContested = held.some((one) => one !== latest && one.at >= latest.at)
+  return isContested ? { entry: latest, conflict: 'entries-outvoted' } : { entry: latest }
+}
+
+/** Of several entries with one ticket, a proof wins, and then the majority of desks. In a tie all of them lose. */
+function losersOfSharedTickets(entries: readonly Held[]): ReadonlySet<Held> {
+  const rankOf = ({ isProven, isCommon }: Held): number => (isProven ? 2 : 0) + (isCommon ? 1 : 0)
+  const claims = grouped(entries, ({ tickets }) => new Set(tickets.map(({ credential }) => credential)))
+  const losers = new Set<Held>()
+  for (const claimants of claims.values()) {
+    const [best, ...others] = claimants.toSorted((a, b) => rankOf(b) - rankOf(a))
+    for (const one of others) losers.add(one)
+    if (others.length > 0 && rankOf(others[0]!) === rankOf(best!)) losers.add(best!)
+  }
+  return losers
+}
+
+function grouped<T, K>(all: readonly T[], keysOf: (one: T) => Iterable<K>): ReadonlyMap<K, readonly T[]> {
+  const groups = new Map<K, T[]>()
+  for (const one of all)
+    for (const key of keysOf(one)) {
+      const group = groups.get(key) ?? []
+      group.push(one)
+      groups.set(key, group)
+    }
+  return groups
+}

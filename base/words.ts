@@ -7,6 +7,17 @@ export function reasonOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
 
+/** The last millisecond of the year 9999. */
+const LAST_CALENDAR_MS = 253_402_300_799_999
+
+/**
+ * Returns a time that every calendar can write: a later one becomes the end of the year 9999. Times from the chain pass
+ * through it before they are written, because drafts of protocol versions 1 to 3 may have any time up to 2^53.
+ */
+export function calendarTime(ms: number): number {
+  return Math.min(ms, LAST_CALENDAR_MS)
+}
+
 export function durationText(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000))
   if (seconds < 120) return `${seconds} s`

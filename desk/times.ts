@@ -1,11 +1,14 @@
 /** Writes times for people, by this machine's clock or by the clocks of a zone. */
+import { calendarTime } from '../base/index.ts'
 import type { Texts } from './texts/en.ts'
 
 const DATE = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const
 
 function formatted({ tag }: Texts, ms: number, options: Intl.DateTimeFormatOptions): string {
   const locale = tag === 'en' ? 'en-GB' : tag
-  const text = new Intl.DateTimeFormat(locale, { numberingSystem: 'latn', ...options }).format(ms)
+  const text = new Intl.DateTimeFormat(locale, { numberingSystem: 'latn', ...options }).format(
+    calendarTime(ms),
+  )
   // The point of the short form would double the one at the end of a sentence.
   return tag === 'ru' ? text.replace(/\sг\./, ' года') : text
 }

@@ -1,5 +1,8 @@
 /** Times on the clocks of a time zone, with the rules for summer time that Node.js has (IANA). */
 
+import { calendarTime } from '../base/index.ts'
+import { isoTime } from './text.ts'
+
 export function machineTimeZone(): string {
   return new Intl.DateTimeFormat().resolvedOptions().timeZone
 }
@@ -31,7 +34,7 @@ export function localTimeText(ms: number, timeZone: string, language = 'en-GB'):
     minute: '2-digit',
     hourCycle: 'h23',
   })
-  return `${date.format(ms)}, ${clock.format(ms)} (${timeZone})`
+  return `${date.format(calendarTime(ms))}, ${clock.format(calendarTime(ms))} (${timeZone})`
 }
 
 /** Writes a time on this machine's clocks, for people who sit before it. */
@@ -41,7 +44,9 @@ export function localTime(ms: number): string {
 
 /** Writes a time on this machine's clocks in the same width as others, for tables that name the zone: `2027-05-02 08:00:00`. */
 export function clockTime(ms: number): string {
-  return new Date(clockAt(ms, machineTimeZone())).toISOString().slice(0, 19).replace('T', ' ')
+  return isoTime(clockAt(calendarTime(ms), machineTimeZone()))
+    .slice(0, 19)
+    .replace('T', ' ')
 }
 
 /** Returns the moments (ms since 1970) at which a zone's clocks show a time, given as if it were UTC: none, one or two around summer time. */

@@ -1,5 +1,5 @@
 /** Formats values as text for people, in columns of equal width, and as JSON. */
-import { assert, toHex } from '../base/index.ts'
+import { assert, calendarTime, toHex } from '../base/index.ts'
 import type { Counts } from '../election/index.ts'
 
 /** Encodes a value as JSON, with each bigint as an integer. All of them are far below 2^53. */
@@ -67,7 +67,7 @@ export function indent(text: string): string {
 }
 
 export function isoTime(ms: number): string {
-  return new Date(ms).toISOString()
+  return new Date(calendarTime(ms)).toISOString()
 }
 
 /** Writes a number with its noun, such as `1 ballot` or `2 ballots`. */

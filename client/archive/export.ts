@@ -4,6 +4,7 @@
  *
  * The archive is checked while it arrives and is written to a sink, so the client never holds all of it.
  */
+
 import { concatAll, ok } from '../../base/index.ts'
 import { arrivingParts, type BoardHead } from '../../election/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
@@ -13,6 +14,7 @@ import { PsephosError } from '../error.ts'
 import { ARCHIVE_BYTES_MAX, ARCHIVE_PATIENCE_MS, BUSY_WAIT_MS } from '../limits.ts'
 import type { Answers, LongQuestion } from '../peers.ts'
 import { checkProof, credible, electionCheck, type Proved, type Reader, readElection } from '../reads.ts'
+import { isoTime } from '../time.ts'
 import { createBoardCheck } from './board-check.ts'
 
 /** The certified record to which an archive belongs, and where it was read. */
@@ -81,7 +83,7 @@ export async function exportArchiveTo(
 ): Promise<CertifiedExport> {
   const { board, draft } = (await readElection(reader, uuid)).record
   if (board === undefined) {
-    const opening = new Date(draft.opensAt).toISOString()
+    const opening = isoTime(draft.opensAt)
     throw new PsephosError('not-open', `election ${uuid} has no board yet: it opens at ${opening}`)
   }
   // Also aborted when the sink fails. No peer is at fault then, and no other peer needs to be asked.

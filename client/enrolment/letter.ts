@@ -2,6 +2,7 @@
  * Letters as log-ins: a letter has the private part of a ticket, and the voter's device exchanges it for a credential of its own. So not even those who printed the
  * letter learn who votes. The same letter is valid for the exchange in reserve, if the first one is abandoned.
  */
+
 import { createExchangeBallot, exchangeIn, isReserveOf } from '../../election/any/index.ts'
 import { createCredential, credentialSecret, publicCredential } from '../../election/index.ts'
 import { countingIn, electionOf, exchangeFault } from '../../ledger/index.ts'
@@ -10,6 +11,7 @@ import { PsephosError } from '../error.ts'
 import { CAST_TIMEOUT_MS } from '../limits.ts'
 import { readExchanges } from '../questions/exchanges.ts'
 import { existing, readBallot, readElection } from '../reads.ts'
+import { isoTime } from '../time.ts'
 import type { CertifiedElection } from '../types.ts'
 import { castBallot, type SignedBallot, type VotingReader } from '../voting/cast.ts'
 import { credentialOf } from '../voting/prepare.ts'
@@ -93,10 +95,8 @@ function problemOf({ record }: CertifiedElection, election: CertifiedElection): 
   const { uuid, opensAt } = election.record.draft
   if (phase === 'open') return undefined
   if (phase === 'draft' || phase === 'frozen')
-    return `letters can be exchanged from ${textOf(draft.opensAt)} to ${textOf(draft.closesAt)}; come back then`
+    return `letters can be exchanged from ${isoTime(draft.opensAt)} to ${isoTime(draft.closesAt)}; come back then`
   if (phase === 'abandoned')
     return `the exchange was abandoned (${reason}), so this letter is void. Ask the registrars: they send a new one, or say how you can vote`
-  return `letters could be exchanged until ${textOf(draft.closesAt)}. If you have exchanged yours, vote with the credential that your device has stored, in election ${uuid} from ${textOf(opensAt)} on. If not, ask the registrars whether you can vote on paper`
+  return `letters could be exchanged until ${isoTime(draft.closesAt)}. If you have exchanged yours, vote with the credential that your device has stored, in election ${uuid} from ${isoTime(opensAt)} on. If not, ask the registrars whether you can vote on paper`
 }
-
-const textOf = (time: number): string => new Date(time).toISOString()

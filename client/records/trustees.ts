@@ -2,6 +2,7 @@
  * Describes what an election's trustees have done and which of them it waits for, in words for people and as values for programs. `psephos status`, `election
  * show`, `election result` and the demo use it. The rules themselves are in the ledger.
  */
+
 import { listText, toHex } from '../../base/index.ts'
 import {
   allTrustees,
@@ -18,6 +19,7 @@ import {
   placeOfOwner,
   stepText,
 } from '../../ledger/index.ts'
+import { isoTime } from '../time.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 
 /** Names that a sentence lists. Further names are only counted. */
@@ -212,8 +214,4 @@ function roleOf({ record, ceremony }: ElectionWithCeremony, place: number): Trus
 /** The name of the trustee at this index. An empty string for an invalid index. */
 function nameAt(draft: ElectionDraft, place: number): string {
   return allTrustees(draft)[place]?.name ?? ''
-}
-
-function isoTime(ms: number): string {
-  return new Date(ms).toISOString()
 }

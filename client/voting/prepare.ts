@@ -4,6 +4,7 @@
  * A prepared ballot is encrypted, but not signed yet. It is either cast or challenged (T39), never both. The device learns which of the two only
  * after it has committed to what it encrypted.
  */
+
 import { assert, equalBytes, toBase64 } from '../../base/index.ts'
 import {
   type AnyElection,
@@ -19,6 +20,7 @@ import { PsephosError } from '../error.ts'
 import { CAST_TIMEOUT_MS, SUBMIT_PEERS_MAX } from '../limits.ts'
 import { noVoteText } from '../questions/exchanges.ts'
 import { existing, type ProvedBallot, readBallot, readElection, requireUuid } from '../reads.ts'
+import { isoTime } from '../time.ts'
 import type { CertifiedElection } from '../types.ts'
 import { castBallot, type SignedBallot, type VotingReader } from './cast.ts'
 import { certifiedPart } from './certified-part.ts'
@@ -139,7 +141,7 @@ function openElection(record: ElectionRecord): AnyElection {
     throw new PsephosError('untrusted-answer', 'the record of an open election has no election')
   }
   const isEarly = phase === 'draft' || phase === 'frozen'
-  const turn = new Date(isEarly ? draft.opensAt : draft.closesAt).toISOString()
+  const turn = isoTime(isEarly ? draft.opensAt : draft.closesAt)
   const when = isEarly ? `opens at ${turn}` : `closed at ${turn}`
   const text = `election ${draft.uuid} ${phase === 'abandoned' ? `was abandoned: ${reason}` : when}`
   throw new PsephosError('not-open', text)

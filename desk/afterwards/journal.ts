@@ -1,6 +1,8 @@
 /** What the desk remembers of the time after the vote, beside the files themselves. */
+
 import { join } from 'node:path'
 import * as z from 'zod'
+import { calendarTime } from '../../base/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import { JsonFile } from '../folder/json-file.ts'
@@ -47,7 +49,7 @@ export function stateOf({ phase, paper }: ElectionRecord): string {
 
 /** The day until which the election can be contested: the clerk's choice, or a usual one. */
 export function contestDay({ contestUntil }: Afterwards, { draft }: ElectionRecord): string {
-  return contestUntil ?? new Date(draft.closesAt + CONTEST_MS).toISOString().slice(0, 10)
+  return contestUntil ?? new Date(calendarTime(draft.closesAt + CONTEST_MS)).toISOString().slice(0, 10)
 }
 
 /** Returns the places that still have files. */

@@ -1,5 +1,6 @@
 /** Puts an election away: what the town must keep, and what it must destroy. Nothing is destroyed before the voting is over. */
 
+import { calendarTime } from '../../base/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import { type Html, html } from '../../office/report/html.ts'
 import { deletePrivate } from '../../office/voters/forget.ts'
@@ -34,7 +35,7 @@ export const keptPage: Page = {
     const record = election?.reading.value?.record
     if (election === undefined || record?.result === undefined) return unknownElection(visit)
     const files = await keptFiles(visit, election)
-    const day = new Date(record.draft.closesAt).toISOString().slice(0, 10)
+    const day = new Date(calendarTime(record.draft.closesAt)).toISOString().slice(0, 10)
     if (query.file === 'all')
       return {
         content: zipWith(
@@ -88,7 +89,9 @@ async function dayOf(id: PlaceId, folder: ElectionFolder, record: ElectionRecord
   if (own !== undefined && own !== '') return own
   if (phase !== 'abandoned' && PLACES[id].isEvidence)
     return contestDay(await afterwardsFile(folder).read(), record)
-  return new Date(phase === 'abandoned' ? draft.opensAt : draft.closesAt).toISOString().slice(0, 10)
+  return new Date(calendarTime(phase === 'abandoned' ? draft.opensAt : draft.closesAt))
+    .toISOString()
+    .slice(0, 10)
 }
 
 async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {

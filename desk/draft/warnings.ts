@@ -1,4 +1,5 @@
 /** Finds what is allowed in a draft, but often not meant. */
+import { calendarTime } from '../../base/index.ts'
 import { readTime } from '../../office/reading/times.ts'
 import type { DraftContent } from './content.ts'
 
@@ -42,6 +43,8 @@ function clockAt(
     hourCycle: 'h23',
     timeZoneName: 'longOffset',
   })
-  const parts = Object.fromEntries(format.formatToParts(ms).map(({ type, value }) => [type, value]))
+  const parts = Object.fromEntries(
+    format.formatToParts(calendarTime(ms)).map(({ type, value }) => [type, value]),
+  )
   return { day: parts.weekday ?? '', hour: Number(parts.hour), offset: parts.timeZoneName ?? '' }
 }

@@ -1,4 +1,5 @@
 /** What depends on the language of a letter: the direction of writing, and the format of times. */
+import { calendarTime } from '../../base/index.ts'
 import { OfficeError } from '../error.ts'
 import { LETTER_TEXTS } from './texts.ts'
 
@@ -60,7 +61,7 @@ export function timeWriter({ tag }: Language, timeZone?: string): (time: number)
       timeZoneName: 'short',
       ...(timeZone === undefined ? {} : { timeZone }),
     })
-    return (time) => format.format(time)
+    return (time) => format.format(calendarTime(time))
   } catch {
     throw new OfficeError('usage', `--time-zone: "${timeZone}" is no time zone; write one as Europe/Athens`)
   }

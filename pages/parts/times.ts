@@ -1,4 +1,5 @@
 /** Writes times for people, with the day of the week and the time zone of the device. */
+import { calendarTime } from '../../base/index.ts'
 import { type Language, localeOf } from './languages.ts'
 
 /** Returns a time such as `Sunday 3 January 2027 at 20:00 CET`. Takes milliseconds since 1970. */
@@ -14,5 +15,5 @@ export function writeTime(language: Language, time: number, timeZone?: string): 
     // Voting codes and the texts have these digits, too.
     numberingSystem: 'latn',
     ...(timeZone !== undefined && { timeZone }),
-  }).format(time)
+  }).format(calendarTime(time))
 }

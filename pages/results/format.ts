@@ -1,4 +1,5 @@
 /** Writes times, numbers and names in the language of the page, for people. */
+import { calendarTime } from '../../base/index.ts'
 import { type Language, localeOf } from '../parts/languages.ts'
 import { writeTime } from '../parts/times.ts'
 
@@ -35,7 +36,7 @@ export function createFormat(language: Language): Format {
     new Intl.ListFormat(locale, { type }).format(names.map(isolated))
   return {
     time: (ms) => writeTime(language, ms),
-    days: (from, to) => days.formatRange(from, to - 1),
+    days: (from, to) => days.formatRange(calendarTime(from), calendarTime(to - 1)),
     number: (value) => number.format(value),
     share: (part, whole) => (BigInt(whole) === 0n ? '' : percent.format(Number(part) / Number(whole))),
     size: (bytes) =>

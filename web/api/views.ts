@@ -1,5 +1,5 @@
 /** What other software gets below `api/`. docs/pages.md lists the fields. They are a promise: new ones may come, and none goes. */
-import { toBase64, unwrap } from '../../base/index.ts'
+import { calendarTime, toBase64, unwrap } from '../../base/index.ts'
 import { numbersView } from '../../client/counting/index.ts'
 import {
   allVotes,
@@ -178,5 +178,5 @@ function certificateIn(chunk: Uint8Array): Certificate {
 }
 
 function isoTime(ms: number): string {
-  return new Date(ms).toISOString()
+  return new Date(calendarTime(ms)).toISOString()
 }

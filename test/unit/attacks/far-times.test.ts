@@ -1,0 +1,69 @@
+/** Drafts of protocol versions 1 to 3 may have times that no calendar has, and a chain keeps them for good. */
+import { strict as assert } from 'node:assert'
+import { TEXTS } from '../../../desk/texts/en.ts'
+import { dateText, zonedText } from '../../../desk/times.ts'
+import { genesisFile } from '../../../ledger/index.ts'
+import type { Answerer } from '../../../network/index.ts'
+import { endpointsOf } from '../../../node/http/endpoints.ts'
+import { createMetrics } from '../../../node/metrics/metrics.ts'
+import { readLanguage, timeWriter } from '../../../office/letters/language.ts'
+import { clockTime, localTime } from '../../../office/local-time.ts'
+import { isoTime } from '../../../office/text.ts'
+import { createApi } from '../../../web/api/addresses.ts'
+import { openReading } from '../../../web/api/reading.ts'
+import { aDraft, aPreparation, aRoll } from '../../support/ledger-builders.ts'
+import { aNodeNetwork, type NodeNetwork } from '../../support/node-network.ts'
+import { throughOlderNode } from '../../support/older-node.ts'
+
+const FAR = { opensAt: 9e15, closesAt: Number.MAX_SAFE_INTEGER }
+
+/** Returns a network of one validator whose chain has a draft with these times, and has run on for a while. */
+async function aNetworkWithFarDraft(): Promise<{ readonly network: NodeNetwork; readonly uuid: string }> {
+  const network = aNodeNetwork(1, undefined, undefined, { protocolVersion: 3 })
+  await network.start(0)
+  const draft = aDraft(FAR)
+  await throughOlderNode(network, 0, aPreparation(network.networkId, draft, aRoll(1)).draft)
+  await network.run(5000)
+  assert.equal(network.record(0, draft.uuid)?.phase, 'draft')
+  return { network, uuid: draft.uuid }
+}
+
+describe('a draft with the time 9e15', () => {
+  it('leaves the status, the health and the metrics of a node readable', async () => {
+    const { network } = await aNetworkWithFarDraft()
+    const { node, failures } = network.running.get(0)!
+    const endpoints = [
+      ...endpointsOf({ diagnostics: () => node.diagnostics(), vitals: () => node.vitals() }),
+      createMetrics().endpointOf(node, network.disks[0]!),
+    ]
+    for (const { path, answer } of endpoints) assert.equal((await answer({})).status, 200, path)
+    assert.deepEqual(failures, [])
+    await network.stopAll()
+  })
+
+  it('leaves the addresses for software readable', async () => {
+    const { network, uuid } = await aNetworkWithFarDraft()
+    const transport = network.hub.transport('pages')
+    await transport.start()
+    const peer = await transport.dial(network.running.get(0)!.transport.addresses()[0]!)
+    const answer: Answerer = (protocol, _, request, signal) =>
+      transport.request(peer, protocol, request, signal)
+    const { genesis, networkId } = network
+    const api = createApi(await openReading({ genesis: genesisFile(genesis), networkId }, answer))
+    for (const address of ['elections.json', 'elections.csv', `elections/${uuid}.json`]) {
+      const { status, file } = await api(address, true)
+      assert.equal(status, 200, address)
+      assert.match(Buffer.from(file.content).toString(), /9999-12-31T23:59:59.999Z/)
+    }
+    await network.stopAll()
+  })
+
+  it('is written as a time by commands, the desk and letters, in every time zone', () => {
+    for (const time of Object.values(FAR)) {
+      const texts = [isoTime(time), localTime(time), clockTime(time), dateText(TEXTS, time)]
+      for (const zone of ['Pacific/Kiritimati', 'Pacific/Pago_Pago'])
+        texts.push(zonedText(TEXTS, time, zone), timeWriter(readLanguage('en'), zone)(time))
+      for (const text of texts) assert.match(text, /9999|10000/)
+    }
+  })
+})

@@ -319,6 +319,10 @@ export const HEALTH_INTERVAL_MS = 1000
 // ---- trustee --------------------------------------------------------------------------------------------------------
 /** How long the trustee waits for its transaction to become final before it submits it again. */
 export const TRUSTEE_RETRY_MS = 5000
+/** Maximum number of transactions that a trustee submits for one administrator before it looks for new duties. */
+export const MAX_ACTS_PER_ADMINISTRATOR = 32
+/** How many passes a trustee without a validator reads only the end of a long list of elections: about ten minutes. */
+export const WHOLE_LIST_PASSES = 600
 /** Elections with this trustee's key that a trustee without a validator reads in one pass: about a second of requests. The next pass reads further ones. */
 export const MAX_OWN_READS = 32
 /** Unknown listed elections that it reads in one pass. This limits the delay that a peer can cause with invented elections. */

@@ -57,6 +57,11 @@ export async function runAllow(
 }
 
 function waitingText({ kind, election, name, voters, closedAt, hash, reason }: WaitingDecryption): string {
+  if (kind === 'ceremony')
+    return [
+      `${name} (${election}): the key ceremony, which an earlier release of psephos began`,
+      '  Allow it only if the election with this id has never opened. Check the id with its administrator. If the election has opened, this is a made-up ceremony, and the answer can reveal its key.',
+    ].join('\n')
   if (kind === 'tickets')
     return [
       `${name} (${election}): voters who voted on paper, to be struck off by their tickets`,

@@ -115,7 +115,8 @@ export class Count {
     if (json === undefined || !isNamedByItsHash(part))
       throw new Error(`a file of the archive is not named by its hash: ${hash}`)
     if (kind === 'data') {
-      if (this.#unnamed.size >= UNNAMED_FILES) throw new Error('the archive has data that no event names')
+      if (this.#unnamed.size >= UNNAMED_FILES || this.#unnamed.has(hash))
+        throw new Error('the archive has data that no event names')
       this.#unnamed.set(hash, json)
       return false
     }
@@ -166,8 +167,10 @@ export class Count {
     const { roll } = this.#record
     if (!equalBytes(election, this.#election.hash) || !roll || !equalBytes(credentials, roll.hash))
       throw new Error('the archive is of another election, or has another roll')
+    const text = this.#unnamed.get(toHex(credentials))
+    if (text === undefined) throw new Error('the archive lacks the roll')
     // The roll's hash is certified, so its points were already verified.
-    const lines = JSON.parse(this.#unnamed.get(toHex(credentials)) ?? '[]') as readonly string[]
+    const lines = JSON.parse(text) as readonly string[]
     for (const [i, line] of lines.entries()) {
       const [credential = '', weight = '1'] = line.split(',')
       this.#roll.set(credential, BigInt(weight))

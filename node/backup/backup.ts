@@ -23,7 +23,7 @@ import {
   readAnyHome,
   settingsPath,
 } from '../home/home.ts'
-import { DECRYPTED_PATH } from '../home/trustee-decryptions.ts'
+import { CEREMONY_PATHS, DECRYPTED_PATH } from '../home/trustee-decryptions.ts'
 import { throwNodeError } from '../lifetime.ts'
 import { headOfDatabase } from '../repair/check-chain.ts'
 import {
@@ -104,7 +104,7 @@ async function copyChain(
 async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<readonly string[]> {
   const paths = [
     ...[genesisPath(directory), settingsPath(directory), peerIdPath(directory), cardPath(directory)],
-    join(directory, DECRYPTED_PATH),
+    ...[DECRYPTED_PATH, ...CEREMONY_PATHS].map((path) => join(directory, path)),
     ...Object.values(homeKeyFiles(directory)).map(({ path }) => path),
     ...(settings.httpTokenFile === undefined ? [] : [resolve(directory, settings.httpTokenFile)]),
   ]

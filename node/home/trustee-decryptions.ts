@@ -1,10 +1,12 @@
 /**
- * Records what the trustee of a home has decrypted and what its operator allows, in three small files in the home's folder `trustee/`. The daemon and
+ * Records what the trustee of a home has decrypted and what its operator allows, in small files in the home's folder `trustee/`. The daemon and
  * `psephos trustee run` share them.
  *
  *     decrypted.json   which tally was decrypted for which election. Written and synced before a partial decryption is sent, and included in backups.
  *                      A trustee that loses it could be made to decrypt a second tally, and the difference of two tallies can reveal a single ballot. It
  *                      also has the tickets of voters on paper that were opened, because the difference of two batches can reveal a single voter.
+ *     ceremonies/      the draft of each election, and the steps of its key ceremony that the trustee has answered. Written and synced before an answer
+ *                      is sent, and included in backups. The elections are spread over 256 files, because each answer writes one file again.
  *     waiting.json     decryptions that wait for the operator. `psephos trustee allow` reads them here, because another process holds the database's lock.
  *     allowed.json     decryptions that the operator has allowed
  *
@@ -25,8 +27,8 @@ export interface DecryptionOf {
   readonly election: string
   /** The trustee's public key in hexadecimal. */
   readonly trustee: string
-  /** `tickets`: batches of tickets of voters who voted on paper. Later protocol versions may add kinds. */
-  readonly kind: 'tally' | 'tickets'
+  /** `tickets`: batches of tickets of voters who voted on paper. `ceremony`: a step that waits for the operator. Later protocol versions may add kinds. */
+  readonly kind: 'tally' | 'tickets' | 'ceremony'
 }
 
 /**
@@ -49,13 +51,30 @@ export interface TicketDecryption extends Decryption {
 
 export interface WaitingDecryption extends Omit<Decryption, 'at'> {
   readonly name: string
-  /** ISO 8601. */
+  /** ISO 8601. Empty for a ceremony. */
   readonly closedAt: string
-  /** `few-voters`: fewer than the settings require. `restored`: this home was restored after the closing. */
-  readonly reason: 'few-voters' | 'restored'
+  /** `few-voters`: fewer than the settings require. `restored`: this home was restored after the closing. `earlier-release`: it began the ceremony. */
+  readonly reason: 'few-voters' | 'restored' | 'earlier-release'
+}
+
+type ElectionOf = Omit<DecryptionOf, 'kind'>
+
+/** What a trustee has answered in the key ceremony of an election. Hashes are in hexadecimal. */
+export interface CeremonyAnswers extends ElectionOf {
+  /** The hash of the draft and its administrator. */
+  readonly draft: string
+  /** The newest attempt that it has answered; 0 for none. */
+  readonly attempt: number
+  /** The hash of what it was shown, for each step of that attempt. */
+  readonly steps: Readonly<Record<string, string>>
+  readonly isEnded?: boolean | undefined
 }
 
 export const DECRYPTED_PATH = 'trustee/decrypted.json'
+export const CEREMONY_PATHS: readonly string[] = Array.from(
+  { length: 256 },
+  (_, file) => `trustee/ceremonies/${file}.json`,
+)
 
 export function openDecryptions(directory: string, files: Files = systemFiles): Decryptions {
   return new Decryptions(directory, files)
@@ -74,13 +93,20 @@ const DECRYPTED = z.looseObject({
   restoredAt: z.iso.datetime().optional(),
   decryptions: z.array(COUNTED.extend({ at: z.string() })),
 })
+const ANSWERS = OF.omit({ kind: true }).extend({
+  draft: z.string(),
+  attempt: z.number(),
+  steps: z.record(z.string(), z.string()),
+  isEnded: z.boolean().optional(),
+})
+const CEREMONIES = z.looseObject({ version: z.literal(1), elections: z.array(ANSWERS) })
 const WAITING = z.looseObject({
   version: z.literal(1),
   waiting: z.array(COUNTED.extend({ name: z.string(), closedAt: z.string(), reason: z.string() })),
 })
 const ALLOWED = z.looseObject({ version: z.literal(1), allowed: z.array(TALLY) })
 
-/** Access to the three files. Each method reads them again, and rejects if one cannot be read or written. */
+/** Access to the files. Each method reads them again, and rejects if one cannot be read or written. */
 export class Decryptions {
   readonly home: string
   readonly #files: Files
@@ -122,6 +148,20 @@ export class Decryptions {
         `election ${batch.election}: ticket ${again} was decrypted in another batch, so this one is refused`,
       )
     await this.#write(DECRYPTED_PATH, { ...content, decryptions: [...content.decryptions, batch] })
+  }
+
+  /** What is on record about an election's ceremony, in the file with this number. */
+  async answers(file: number, of: ElectionOf): Promise<CeremonyAnswers | undefined> {
+    const content = await this.#read(CEREMONY_PATHS[file]!, CEREMONIES)
+    return content?.elections.find((one) => isSameElection(one, of))
+  }
+
+  /** Replaces the record of an election's ceremony. Resolves when it is durable. */
+  async recordAnswers(file: number, answers: CeremonyAnswers): Promise<void> {
+    const path = CEREMONY_PATHS[file]!
+    const content = (await this.#read(path, CEREMONIES)) ?? { version: 1, elections: [] }
+    const others = content.elections.filter((one) => !isSameElection(one, answers))
+    await this.#write(path, { ...content, elections: [...others, answers] })
   }
 
   /** When this home was restored from a backup, in milliseconds since 1970. Undefined if it was not. */
@@ -188,5 +228,9 @@ const ALLOWED_PATH = 'trustee/allowed.json'
 type StoredOf = Readonly<Record<keyof DecryptionOf, string>>
 
 function isSame(a: StoredOf, b: StoredOf): boolean {
-  return a.network === b.network && a.election === b.election && a.trustee === b.trustee && a.kind === b.kind
+  return isSameElection(a, b) && a.kind === b.kind
+}
+
+function isSameElection(a: ElectionOf, b: ElectionOf): boolean {
+  return a.network === b.network && a.election === b.election && a.trustee === b.trustee
 }

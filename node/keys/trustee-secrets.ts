@@ -1,10 +1,15 @@
 /**
- * Derives all secrets of a trustee from one seed of 32 bytes. The network and the election's uuid are part of the derivation, and for a key ceremony also the
- * attempt, so no key is used twice. A trustee that has only its seed left can continue, because everything else follows from the seed and the finalised chain
- * (T23).
+ * Derives all secrets of a trustee from one seed of 32 bytes. A secret of a key ceremony covers everything that the
+ * trustee is shown before it uses the secret: the network, the whole draft, its administrator, the attempt and its
+ * members, and for the polynomial also the members' keys. So a made-up ceremony gets secrets that no real election has.
+ * A trustee that has only its seed left can continue, because everything else follows from the seed and the finalised
+ * chain (T23).
+ *
+ * Earlier releases covered only the network, the uuid and the attempt. Their derivation (version 1) stays for the
+ * elections whose keys were made with it.
  */
-import { toHex } from '../../base/index.ts'
-import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf } from '../../crypto/index.ts'
+import { concat, toHex } from '../../base/index.ts'
+import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf, sha256 } from '../../crypto/index.ts'
 import { trusteeSeedOf } from '../../election/index.ts'
 
 /** The Ed25519 private key that signs the trustee's transactions. */
@@ -17,30 +22,62 @@ export function trusteePublicKey(seed: Uint8Array): Uint8Array {
   return publicKeyOf(trusteeSigningKey(seed))
 }
 
+/** What the secrets of earlier releases cover. */
 export interface ElectionPlace {
   readonly networkId: Uint8Array
   readonly uuid: string
 }
 
-const placeText = ({ networkId, uuid }: ElectionPlace): string => `${toHex(networkId)}|${uuid}`
+/** What the secrets of an attempt cover. */
+export interface CeremonyPlace {
+  /** SHA-256 of the bytes that the administrator signed: the network, the draft and the administrator's key. */
+  readonly draftHash: Uint8Array
+  /** The members' places in the draft. */
+  readonly members: readonly number[]
+}
+
+/** What a polynomial covers. */
+export interface DealingPlace extends CeremonyPlace {
+  /** The two public keys in each member's certificate, 64 bytes. */
+  readonly memberKeys: readonly Uint8Array[]
+}
+
+function placeText(place: ElectionPlace | CeremonyPlace | DealingPlace): string {
+  if (!('draftHash' in place)) return `1|${toHex(place.networkId)}|${place.uuid}`
+  const text = `2|${toHex(place.draftHash)}|${place.members.join(',')}`
+  return 'memberKeys' in place ? `${text}|${toHex(sha256(concat(...place.memberKeys)))}` : text
+}
 
 /** The private key of a mandatory trustee (a Belenios `Single` key) for one attempt. */
-export function mandatoryPrivateKey(seed: Uint8Array, place: ElectionPlace, attempt: number): bigint {
-  return deriveScalar(seed, `psephos/trustee/single/1|${placeText(place)}|${attempt}`)
+export function mandatoryPrivateKey(
+  seed: Uint8Array,
+  place: CeremonyPlace | ElectionPlace,
+  attempt: number,
+): bigint {
+  return deriveScalar(seed, `psephos/trustee/single/${placeText(place)}|${attempt}`)
 }
 
 /** The Belenios seed of 22 characters (specification 4.6.1) for one attempt at a ceremony. */
-export function ceremonySeed(seed: Uint8Array, place: ElectionPlace, attempt: number): string {
-  return trusteeSeedOf(deriveBytes(seed, `psephos/trustee/ceremony/1|${placeText(place)}|${attempt}`, 64))
+export function ceremonySeed(
+  seed: Uint8Array,
+  place: CeremonyPlace | ElectionPlace,
+  attempt: number,
+): string {
+  return trusteeSeedOf(deriveBytes(seed, `psephos/trustee/ceremony/${placeText(place)}|${attempt}`, 64))
 }
 
 /** The secret polynomial for one attempt: `threshold` coefficients, the constant one first. */
 export function ceremonyPolynomial(
   seed: Uint8Array,
-  place: ElectionPlace,
+  place: DealingPlace | ElectionPlace,
   attempt: number,
   threshold: number,
 ): readonly bigint[] {
-  const domain = `psephos/trustee/polynomial/1|${placeText(place)}|${attempt}`
+  const domain = `psephos/trustee/polynomial/${placeText(place)}|${attempt}`
   return Array.from({ length: threshold }, (_, k) => deriveScalar(seed, `${domain}|${k}`))
+}
+
+/** The number of the file, 0 to 255, that records an election's ceremony. It is secret, so drafts cannot fill one file. */
+export function recordNumber(seed: Uint8Array, uuid: string): number {
+  return deriveBytes(seed, `psephos/trustee/record/1|${uuid}`, 1)[0]!
 }

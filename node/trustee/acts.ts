@@ -1,15 +1,13 @@
 /**
- * Creates the transactions with which a trustee fulfils its duties, from its seed and the finalised state. Nothing is stored. After a restart, a transaction
- * that is created again has the same keys, coefficients and shares (T23). Only the randomness of its proofs is new.
+ * Creates the transactions with which a trustee fulfils its duties, from its seed and the finalised state. After a
+ * restart, a transaction that is created again has the same keys, coefficients and shares (T23). Only the randomness of
+ * its proofs is new. `answers.ts` and `gate.ts` decide whether a transaction may be sent.
  */
-import { assert, concat, equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { assert, equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { encodePoint, GENERATOR, modOrder, multiplySecret, type Random } from '../../crypto/index.ts'
+import { modOrder, type Random } from '../../crypto/index.ts'
 import {
   type CeremonyKeys,
-  ceremonyKeys,
-  coefficientBytes,
-  coefficientPoints,
   createCertificate,
   createComplaint,
   createMemberKey,
@@ -27,10 +25,11 @@ import {
   encodeTrusteeKey,
   openShare,
   polynomialAt,
+  verifyPublicPolynomial,
 } from '../../election/index.ts'
 import {
+  allTrustees,
   certificateOf,
-  commitmentTo,
   contextOf,
   electionOf,
   memberNumber,
@@ -39,16 +38,13 @@ import {
   sharesRoot,
   signTransaction,
   type Transaction,
+  type TransactionOf,
   type Unsigned,
+  verifyAuthor,
 } from '../../ledger/index.ts'
-import {
-  ceremonyPolynomial,
-  ceremonySeed,
-  mandatoryPrivateKey,
-  trusteePublicKey,
-  trusteeSigningKey,
-} from '../keys/trustee-secrets.ts'
+import { trusteePublicKey, trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import type { Duty } from './duty.ts'
+import { type AttemptSecrets, attemptSecrets, commitmentOf } from './secrets.ts'
 
 export interface Actor {
   readonly networkId: Uint8Array
@@ -62,15 +58,16 @@ export interface Actor {
 export type Act = Result<Transaction, ActRefusal>
 export type ActRefusal = Refusal<'later' | 'other-seed' | 'refused'>
 
-const OTHER_SEED = refuse(
+export const OTHER_SEED: Result<never, ActRefusal> = refuse(
   'other-seed',
-  'another program has published other keys with the signing key of this seed',
+  'another program has published other keys with the signing key of this seed, or they were made for another draft',
 )
 
 export async function act(actor: Actor, duty: Duty, election: ElectionWithCeremony): Promise<Act> {
   assert(duty.kind !== 'shuffle', 'a mixer makes the shuffles')
-  const part = new Part(actor, duty, election)
-  if (!part.isOurs()) return OTHER_SEED
+  const secrets = attemptSecrets(actor, duty.place, election)
+  if (secrets === undefined) return OTHER_SEED
+  const part = new Part(actor, duty, election, secrets)
   switch (duty.kind) {
     case 'key':
       return ok(part.publishKey())
@@ -93,15 +90,14 @@ export async function decryptionKey(
   duty: Duty,
   election: ElectionWithCeremony,
 ): Promise<Result<bigint, ActRefusal>> {
-  const part = new Part(actor, duty, election)
-  return part.isOurs() ? await part.decryptionKey() : OTHER_SEED
+  const secrets = attemptSecrets(actor, duty.place, election)
+  return secrets === undefined ? OTHER_SEED : await new Part(actor, duty, election, secrets).decryptionKey()
 }
 
 /** A share that a member dealt to this trustee and that does not open. */
 interface BadShare {
   readonly dealer: number
-  /** All shares of this dealer, encrypted. */
-  readonly shares: readonly Uint8Array[]
+  readonly dealt: TransactionOf<'ceremonyDealing'>
 }
 
 /** The part of one trustee in one attempt at an election's key ceremony, and in its decryption. */
@@ -117,34 +113,20 @@ class Part {
   /** The secret whose public points the trustee commits to: its private key, or a member's polynomial. */
   readonly #secret: readonly bigint[]
 
-  constructor(actor: Actor, { place }: Duty, { record, ceremony }: ElectionWithCeremony) {
-    const { networkId, seed } = actor
-    const { uuid, trusteeThreshold } = record.draft
-    const { attempt } = ceremony
-    const at = { networkId, uuid }
+  constructor(
+    actor: Actor,
+    { place }: Duty,
+    { record, ceremony }: ElectionWithCeremony,
+    secrets: AttemptSecrets,
+  ) {
     this.#actor = actor
     this.#place = place
     this.#record = record
     this.#ceremony = ceremony
-    this.#step = { uuid, trustee: trusteePublicKey(seed), attempt }
-    this.#keys = ceremonyKeys(ceremonySeed(seed, at, attempt))
-    const isMandatory = place < ceremony.mandatory.length
-    this.#single = isMandatory ? mandatoryPrivateKey(seed, at, attempt) : undefined
-    this.#secret =
-      this.#single === undefined ? ceremonyPolynomial(seed, at, attempt, trusteeThreshold) : [this.#single]
-  }
-
-  /** Whether this trustee's finalised data follow from its seed. If not, another program used that seed with other secrets. */
-  isOurs(): boolean {
-    const single = this.#ceremony.mandatory[this.#place]
-    const member = single === undefined ? this.#ceremony.members[this.#number] : undefined
-    const { signing, decryption } = this.#keys
-    const commitment = (single ?? member)?.commitment
-    return (
-      beginsWithKeys(single?.key, this.#secret) &&
-      beginsWithKeys(member?.certificate, [signing, decryption]) &&
-      (commitment === undefined || equalBytes(commitment, this.#commitment()))
-    )
+    this.#step = { uuid: record.draft.uuid, trustee: trusteePublicKey(actor.seed), attempt: ceremony.attempt }
+    this.#keys = secrets.keys
+    this.#single = place < ceremony.mandatory.length ? secrets.secret[0] : undefined
+    this.#secret = secrets.secret
   }
 
   publishKey(): Transaction {
@@ -161,7 +143,12 @@ class Part {
   }
 
   commit(): Transaction {
-    return this.#sign({ kind: 'ceremonyCommitment', ...this.#step, commitment: this.#commitment() })
+    const commitment = commitmentOf(
+      this.#actor,
+      { record: this.#record, ceremony: this.#ceremony },
+      this.#secret,
+    )
+    return this.#sign({ kind: 'ceremonyCommitment', ...this.#step, commitment })
   }
 
   async deal(): Promise<Transaction> {
@@ -182,7 +169,7 @@ class Part {
   async checkShares(): Promise<Act> {
     const own = await this.#ownShare()
     if (own === undefined) return LATER
-    if (typeof own !== 'bigint') return ok(this.#complain(own))
+    if (typeof own !== 'bigint') return this.#isDealers(own) ? ok(this.#complain(own)) : FORGED
     const key = encodeMemberKey(createMemberKey(this.#keys.signing, own, this.#actor.random))
     return ok(this.#sign({ kind: 'ceremonyKey', ...this.#step, key }))
   }
@@ -220,11 +207,6 @@ class Part {
     return signTransaction(this.#actor.networkId, body, trusteeSigningKey(this.#actor.seed))
   }
 
-  #commitment(): Uint8Array {
-    const points = coefficientBytes(coefficientPoints(this.#secret))
-    return commitmentTo({ networkId: this.#actor.networkId, ...this.#step }, points)
-  }
-
   /** This trustee's share of the key: the sum of the shares from all members. Or the first share that does not open. Undefined if a dealing is not available. */
   async #ownShare(): Promise<bigint | BadShare | undefined> {
     const { members } = this.#ceremony
@@ -242,7 +224,7 @@ class Part {
       const from = { dealer: certificateOf(member), recipient, index, coefficients }
       const opened = openShare(from, this.#shareIn(dealt.shares), this.#keys.decryption)
       await this.#actor.pause()
-      if (!opened.ok) return { dealer, shares: dealt.shares }
+      if (!opened.ok) return { dealer, dealt }
       sum += opened.value
     }
     return modOrder(sum)
@@ -254,7 +236,24 @@ class Part {
     return share.value
   }
 
-  #complain({ dealer, shares }: BadShare): Transaction {
+  /** Whether the dealer signed this dealing for these members. A complaint opens a share, so a quorum's word is not enough. */
+  #isDealers({ dealer, dealt }: BadShare): boolean {
+    const { draft } = this.#record
+    const { members, attempt } = this.#ceremony
+    const member = members[dealer]!
+    const context = contextOf(draft, this.#ceremony)
+    const about = { context, certificates: members.map(certificateOf), index: dealer + 1 }
+    return (
+      dealt.uuid === draft.uuid &&
+      dealt.attempt === attempt &&
+      equalBytes(dealt.trustee, allTrustees(draft)[member.place]!.publicKey) &&
+      equalBytes(dealt.polynomial, member.dealing!.polynomial) &&
+      verifyAuthor(this.#actor.networkId, dealt).ok &&
+      verifyPublicPolynomial(about, polynomialOf(member)).ok
+    )
+  }
+
+  #complain({ dealer, dealt: { shares } }: BadShare): Transaction {
     const complaint = createComplaint(this.#keys.decryption, this.#shareIn(shares), this.#actor.random)
     return this.#sign({
       kind: 'ceremonyComplaint',
@@ -268,10 +267,4 @@ class Part {
 }
 
 const LATER = refuse('later', 'a dealing of the ceremony cannot be read yet')
-
-/** Whether bytes begin with the public keys of these private keys. True if there are no bytes. */
-function beginsWithKeys(bytes: Uint8Array | undefined, privateKeys: readonly bigint[]): boolean {
-  if (bytes === undefined) return true
-  const keys = concat(...privateKeys.map((key) => encodePoint(multiplySecret(GENERATOR, key))))
-  return equalBytes(bytes.subarray(0, keys.length), keys)
-}
+const FORGED = refuse('refused', 'it is shown a bad share that its dealer has not signed for this ceremony')

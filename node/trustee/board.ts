@@ -27,6 +27,10 @@ export interface OpenBatch {
 export interface TrusteeBoard {
   /** The finalised elections in which this trustee may have a duty. */
   elections(): Promise<readonly ElectionWithCeremony[]>
+  /** The trustee's other elections whose ceremony is over, as `elections` has read them last. Not needed if `isExecuted`. */
+  resting?(): readonly ElectionRecord[]
+  /** Whether this machine has executed the chain, so that a quorum cannot show it a made-up state. */
+  readonly isExecuted?: boolean
   /** The batches of tickets in which this trustee may have a part. */
   batches(): Promise<readonly OpenBatch[]>
   /** Checks on this machine whether the certified tally of a closed election is that of its valid ballots, and each shuffle follows from the one before. */
@@ -50,6 +54,7 @@ export function createChainBoard({
 }): TrusteeBoard {
   const areVerified = (): boolean => chain.proofsVerifiedTo() >= chain.state().head.height
   return {
+    isExecuted: true,
     elections: async () => {
       const state = chain.state()
       const phases = areVerified() ? ['draft', 'decrypting'] : ['draft']

@@ -3,23 +3,25 @@
  *
  * 1. The election is closed according to this machine's own clock.
  * 2. This home has never decrypted another tally of the election. The decryption is recorded on disk before a partial decryption is created.
- * 3. At least as many voters voted as the operator's settings require, or the operator has allowed this tally. The operator must also allow it if the
- *    election closed before this home was restored from a backup, because decryptions after the backup are not on record.
- * 4. The tally is that of the valid ballots on the board: the sum, and the numbers of exactly the ballots that count. If trustees shuffle the ballots, each
+ * 3. The tally is that of the valid ballots on the board: the sum, and the numbers of exactly the ballots that count. If trustees shuffle the ballots, each
  *    shuffle follows from the one before. The {@link TrusteeBoard} checks this itself.
+ * 4. At least as many voters voted as the operator's settings require, or the operator has allowed this tally. The operator must also allow it if the
+ *    election closed before this home was restored from a backup, because decryptions after the backup are not on record. The operator is asked only
+ *    about a checked tally, so that the number of voters in the question is true.
  *
  * A trustee that waits logs the reason once.
  */
-import { assert, concat, concatAll, reasonOf, refuse, toHex } from '../../base/index.ts'
+import { assert, concat, concatAll, reasonOf, toHex } from '../../base/index.ts'
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { decodeTally, payloadHash, tallyJson } from '../../election/index.ts'
 import type { ElectionRecord, MixedRows } from '../../ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import type { Decryption, Decryptions, WaitingDecryption } from '../home/trustee-decryptions.ts'
-import { RECOUNT_PROGRESS_MS, TRUSTEE_RETRY_MS } from '../limits.ts'
+import { TRUSTEE_RETRY_MS } from '../limits.ts'
 import type { Logger } from '../log.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
+import { TallyChecks } from './tally-checks.ts'
 
 interface Options {
   readonly networkId: Uint8Array
@@ -36,41 +38,37 @@ interface Dependencies {
   readonly onChange: () => void
 }
 
-type Check =
-  | { readonly is: 'running' | 'wrong' }
-  | { readonly is: 'right'; readonly rows: MixedRows }
-  | { readonly is: 'failed'; readonly retryAt: number }
-
 export class DecryptionGate {
   readonly #options: Options
   readonly #dependencies: Dependencies
-  /** By election, tally and shuffles. */
-  readonly #checks = new Map<string, Check>()
+  readonly #checks: TallyChecks
   readonly #told = new Map<string, string>()
   #waiting: WaitingDecryption[] = []
   #shown: string | undefined
-  readonly #stopped = new AbortController()
+  #isStopped = false
   /** Fires when an election may have closed by this machine's clock. */
   #closing: Timer | undefined
-  /** Tallies are checked one after the other, because each may have a hundred thousand ballots. */
-  #turn: Promise<void> = Promise.resolve()
 
   constructor(options: Options, dependencies: Dependencies) {
     this.#options = options
     this.#dependencies = dependencies
+    this.#checks = new TallyChecks(options.networkId, { ...dependencies, tell: this.#tell.bind(this) })
   }
 
   async stop(): Promise<void> {
-    this.#stopped.abort()
+    this.#isStopped = true
     this.#closing?.cancel()
-    await this.#turn
+    await this.#checks.stop()
   }
 
   begin(): void {
     this.#waiting = []
   }
 
-  async end(): Promise<void> {
+  /** Ends a pass over the duties in these elections, and forgets all other elections. */
+  async end(uuids: ReadonlySet<string>): Promise<void> {
+    this.#checks.keep(uuids)
+    for (const uuid of this.#told.keys()) if (uuid !== '' && !uuids.has(uuid)) this.#told.delete(uuid)
     const waiting = JSON.stringify(this.#waiting)
     if (waiting === this.#shown) return
     try {
@@ -86,7 +84,7 @@ export class DecryptionGate {
 
   /** The shuffled ballots to decrypt with the tally of this election; empty if none are mixed. The decryption is already recorded. Undefined if it must wait. */
   async rowsToDecrypt(election: ElectionWithCeremony): Promise<MixedRows | undefined> {
-    if (this.#stopped.signal.aborted) return undefined
+    if (this.#isStopped) return undefined
     const { clock, decryptions, onChange } = this.#dependencies
     const { uuid, closesAt } = election.record.draft
     const early = closesAt - clock.now()
@@ -110,10 +108,10 @@ export class DecryptionGate {
     try {
       const known = await decryptions.recorded(decryption)
       if (known !== undefined) return this.#isSame(known, decryption) ? mixed : undefined
-      if (!(await this.#isAllowed(election, decryption))) return undefined
-      const rows = this.checkedRows(election)
-      if (rows !== undefined) await decryptions.record(decryption)
-      return rows
+      if (this.checkedRows(election) === undefined || !(await this.#isAllowed(election, decryption)))
+        return undefined
+      await decryptions.record(decryption)
+      return mixed
     } catch (error) {
       const fields = { reason: reasonOf(error) }
       this.#tell(
@@ -143,6 +141,23 @@ export class DecryptionGate {
     this.#waiting.push({ ...of, hash, voters, name: draft.name, closedAt, reason: 'restored' })
     const command = `psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
     this.#tell(draft.uuid, 'warn', TICKETS_TEXT, { voters, command })
+    return false
+  }
+
+  /** Whether the operator allows an answer to this view of a ceremony, with secrets that an earlier release made. */
+  async allowsEarlierSecrets({ draft }: ElectionRecord, hash: string): Promise<boolean> {
+    const { decryptions } = this.#dependencies
+    const { networkId, publicKey } = this.#options
+    const of = {
+      network: toHex(networkId),
+      election: draft.uuid,
+      trustee: toHex(publicKey),
+      kind: 'ceremony',
+    } as const
+    if (await decryptions.isAllowed(of, hash)) return true
+    this.#waiting.push({ ...of, hash, voters: 0, name: draft.name, closedAt: '', reason: 'earlier-release' })
+    const command = `psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
+    this.#tell(draft.uuid, 'warn', CEREMONY_TEXT, { command })
     return false
   }
 
@@ -194,53 +209,7 @@ export class DecryptionGate {
 
   /** The present ciphertexts of the mixnet, once tally and shuffles were found to be correct. Starts the check if necessary. */
   checkedRows(election: ElectionWithCeremony): MixedRows | undefined {
-    const key = keyOf(election.record)
-    const check = this.#checks.get(key)
-    const isDue =
-      check === undefined || (check.is === 'failed' && this.#dependencies.clock.monotonic() >= check.retryAt)
-    if (isDue) {
-      this.#checks.set(key, { is: 'running' })
-      this.#turn = this.#turn.then(() => this.#check(election, key))
-    }
-    return check?.is === 'right' ? check.rows : undefined
-  }
-
-  async #check(election: ElectionWithCeremony, key: string): Promise<void> {
-    const { signal } = this.#stopped
-    if (signal.aborted) return
-    const { clock, board, logger, onChange } = this.#dependencies
-    const {
-      draft: { uuid },
-      ballots: of,
-    } = election.record
-    let last = clock.monotonic()
-    const onProgress = (ballots: number): void => {
-      if (clock.monotonic() - last < RECOUNT_PROGRESS_MS) return
-      last = clock.monotonic()
-      logger.info('trustee: verifies the ballots before it decrypts the tally', {
-        election: uuid,
-        ballots,
-        of,
-      })
-    }
-    const checked = await board
-      .checkTally(election, { signal, onProgress })
-      .catch((error: unknown) => refuse('later', reasonOf(error)))
-    if (signal.aborted) return
-    if (checked.ok) {
-      // The ciphertexts before the last shuffle are not needed any more.
-      for (const other of this.#checks.keys()) if (other.startsWith(`${uuid}/`)) this.#checks.delete(other)
-      this.#checks.set(key, { is: 'right', rows: checked.value })
-      return onChange()
-    }
-    const { code, detail: reason } = checked.error
-    if (code === 'later') {
-      this.#checks.set(key, { is: 'failed', retryAt: clock.monotonic() + TRUSTEE_RETRY_MS })
-      this.#tell(uuid, 'warn', 'trustee: cannot verify the ballots yet and tries again', { reason })
-    } else {
-      this.#checks.set(key, { is: 'wrong' })
-      this.#tell(uuid, 'error', 'trustee: refuses to decrypt a certified tally that is wrong', { reason })
-    }
+    return this.#checks.rows(election)
   }
 
   /** Logs a message unless it repeats the last one about this election. */
@@ -257,11 +226,8 @@ export class DecryptionGate {
   }
 }
 
-function keyOf({ draft, tally, mixing }: ElectionRecord): string {
-  const hashes = [tally && sha256(tally), mixing?.shuffles.at(-1)?.hash]
-  return [draft.uuid, mixing?.turn === 0, ...hashes.map((hash) => hash && toHex(hash))].join('/')
-}
-
+const CEREMONY_TEXT =
+  'trustee: an earlier release began this key ceremony and may have finished it; waits until the operator allows it to go on'
 const TICKETS_TEXT =
   'trustee: this home was restored after the exchange and may have opened other tickets; waits until the operator allows it to strike off voters who voted on paper'
 const WAITING_TEXTS = {

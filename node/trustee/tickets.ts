@@ -1,6 +1,6 @@
 /**
- * A trustee's part in opening tickets of voters who voted on paper (`ledger/ticket-batches.ts`). It shuffles any batch. It decrypts one only if all of these
- * conditions hold (T22):
+ * A trustee's part in opening tickets of voters who voted on paper (`ledger/ticket-batches.ts`). It acts only under the drafts that it knows
+ * (`answers.ts`). It shuffles any batch of them, and decrypts one only if all of these conditions hold (T22):
  *
  * 1. As many registrars of the election have signed for each ticket as must sign its roll, the ciphertexts are those of the tickets' own ballots, and each shuffle
  *    follows from the one before. The trustee checks this itself on what they have signed (`ledger/ticket-evidence.ts`).
@@ -39,21 +39,24 @@ import type { Clock } from '../clock.ts'
 import type { Decryptions } from '../home/trustee-decryptions.ts'
 import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import { type Act, type Actor, type ActRefusal, decryptionKey } from './acts.ts'
+import type { Answers } from './answers.ts'
 import type { OpenBatch } from './board.ts'
 import type { DecryptionGate } from './gate.ts'
 import type { Mixer } from './mixer.ts'
+import { draftHash, hashOf, stepView } from './views.ts'
 
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
   readonly decryptions: Decryptions
   readonly gate: Pick<DecryptionGate, 'allowsTickets'>
+  readonly answers: Pick<Answers, 'admit' | 'noteEnded'>
   readonly mixer: Mixer
 }
 
 /** What a trustee has to do for a batch now. */
 export interface TicketDuty {
   readonly kind: 'ticket-shuffle' | 'ticket-decryption'
-  /** Names this step of this batch. */
+  /** Names this step of this batch, with all that the trustee's transaction or refusal depends on. */
   readonly key: string
   readonly place: number
   readonly owner: number
@@ -82,14 +85,25 @@ export class TicketOpener {
     const owner = place === undefined ? undefined : ownerOf(record.draft, ceremony, place)
     const { step, owners } = awaitedFor(batch, exchange)
     if (place === undefined || owner === undefined || !owners.includes(owner)) return undefined
-    const before = step === 'shuffle' ? batch.shuffles : batch.decryptions
-    const key = `${election.draft.uuid}/tickets/${batch.number}/${step}/${before.length}`
+    const { networkId } = this.#actor
+    const key = hashOf(
+      [draftHash(networkId, election), stepView(networkId, 'decryption', exchange), record.electionHash],
+      [batch.number, step, batch.tickets, batch.ballots, batch.lists, batch.ciphertexts],
+      batch.shuffles.map(({ transaction }) => transaction),
+      batch.decryptions.map((one) => [one.owner, one.factors]),
+    )
     return { kind: `ticket-${step}`, key, place, owner }
   }
 
   /** Creates the trustee's next transaction for a batch. Undefined if it has to wait for the operator. */
   async act(duty: TicketDuty, open: OpenBatch): Promise<Act | undefined> {
     try {
+      const { answers } = this.#dependencies
+      const admitted = await answers.admit(duty.place, open.exchange)
+      if (!admitted.ok) return admitted
+      // The election's draft names the registrars whose signatures count.
+      const known = await answers.noteEnded(open.election)
+      if (!known.ok) return known
       if (duty.kind === 'ticket-shuffle') return ok(await this.#shuffle(open))
       if (!(await this.#dependencies.gate.allowsTickets(open))) return undefined
       const proven = await this.#prove(open)

@@ -1,24 +1,28 @@
 /**
  * Runs a trustee, in a validator's daemon or alone (`psephos trustee run`). For each election whose draft names its key, it takes part in the key ceremony that
  * a quorum certified (T24). After the closing it shuffles rankings and grades in its turn, and publishes its partial decryption if `gate.ts` allows it (T22).
- * It also opens the tickets of voters who voted on paper (`tickets.ts`). After a restart it repeats everything that is not final yet (T23).
+ * It also opens the tickets of voters who voted on paper (`tickets.ts`). After a restart it repeats everything that is not final yet (T23). It answers
+ * each step only once, and under one draft (`answers.ts`).
  */
-import { ok, toHex } from '../../base/index.ts'
+import { AssertionFailure, ok, refuse, toHex } from '../../base/index.ts'
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import type { Random } from '../../crypto/index.ts'
-import { encodeTransaction, type MixedRows, signTransaction, transactionId } from '../../ledger/index.ts'
+import { encodeTransaction, signTransaction, transactionId } from '../../ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import type { Decryptions } from '../home/trustee-decryptions.ts'
 import { trusteePublicKey, trusteeSigningKey } from '../keys/trustee-secrets.ts'
-import { TRUSTEE_RETRY_MS } from '../limits.ts'
+import { MAX_ACTS_PER_ADMINISTRATOR, TRUSTEE_RETRY_MS } from '../limits.ts'
 import type { Logger } from '../log.ts'
 import { type Act, type Actor, act } from './acts.ts'
-import type { TrusteeBoard } from './board.ts'
+import { Answers } from './answers.ts'
+import type { OpenBatch, TrusteeBoard } from './board.ts'
 import { type Duty, dutyOf } from './duty.ts'
 import { DecryptionGate } from './gate.ts'
 import { type Mixer, mixOnThread } from './mixer.ts'
 import { mixingJob, Publications } from './publications.ts'
 import { TicketOpener } from './tickets.ts'
+import { byTurns } from './turns.ts'
+import { stepView, tallyView } from './views.ts'
 
 interface Options {
   readonly networkId: Uint8Array
@@ -45,11 +49,24 @@ interface Offered {
   readonly at: number
 }
 
+/** A duty for which the trustee submits one transaction. */
+interface Task {
+  /** Names the transaction, with all that it depends on. */
+  readonly key: string
+  /** Names the shuffle or decryption of which the transaction is a part. */
+  readonly work?: string
+  readonly administrator: string
+  /** For the log. */
+  readonly fields: { readonly election: string; readonly [name: string]: unknown }
+  readonly create: (logger: Logger) => Promise<Act | undefined>
+}
+
 export class Trustee {
   readonly #dependencies: TrusteeDependencies
   readonly #actor: Actor
   readonly #publicKey: Uint8Array
   readonly #gate: DecryptionGate
+  readonly #answers: Answers
   readonly #publications: Publications
   readonly #tickets: TicketOpener
   /** Transactions that are not final yet, by duty. They are submitted again unchanged. */
@@ -71,7 +88,10 @@ export class Trustee {
     const onChange = (): void => this.look()
     this.#gate = new DecryptionGate({ networkId, publicKey, minVoters }, { ...dependencies, onChange })
     this.#publications = new Publications(publicKey, { mixer, clock, onChange })
-    this.#tickets = new TicketOpener(this.#actor, publicKey, { ...dependencies, mixer, gate: this.#gate })
+    const gate = this.#gate
+    const answers = new Answers(this.#actor, { ...dependencies, gate })
+    this.#answers = answers
+    this.#tickets = new TicketOpener(this.#actor, publicKey, { ...dependencies, mixer, gate, answers })
   }
 
   /** Starts to check the elections: now, after each call of `look`, and regularly, because a submitted transaction may be lost while no new blocks arrive. */
@@ -116,72 +136,92 @@ export class Trustee {
     return this.#isAllowed && !this.#isStopped
   }
 
+  /** Makes one pass over all duties. Administrators take turns, and each gets a limited number of transactions. */
   async #fulfilAll(): Promise<void> {
     if (!this.#isActive()) return
-    const present = new Set<string>()
+    const tasks = await this.#tasks()
+    const since = ({ key }: Task): number => this.#offered.get(key)?.at ?? this.#refused.get(key) ?? -1
+    const oldestFirst = tasks.sort((a, b) => since(a) - since(b))
+    const acts = new Map<string, number>()
     this.#gate.begin()
-    for (const election of await this.#dependencies.board.elections()) {
+    for (const task of byTurns(oldestFirst, ({ administrator }) => administrator)) {
       if (!this.#isActive()) return
-      const duty = dutyOf(election, this.#publicKey)
-      if (duty === undefined) continue
-      const work = workOf(duty, election)
-      const { before } = duty.mixing ?? {}
-      // Each part of a shuffle or decryption is a transaction of its own.
-      const key = before === undefined ? work : `${work}/${toHex(before.digest)}`
-      present.add(work).add(key)
-      await this.#fulfil(key, duty, election)
+      const done = acts.get(task.administrator) ?? 0
+      if (done >= MAX_ACTS_PER_ADMINISTRATOR) this.look()
+      else if (await this.#offer(task)) acts.set(task.administrator, done + 1)
     }
-    for (const open of await this.#dependencies.board.batches()) {
-      if (!this.#isActive()) return
-      const duty = this.#tickets.dutyOf(open)
-      if (duty === undefined) continue
-      present.add(duty.key)
-      const { kind, key } = duty
-      const fields = { election: open.election.draft.uuid, duty: kind, batch: open.batch.number }
-      await this.#offer(key, this.#dependencies.logger.child(fields), () => this.#tickets.act(duty, open))
-    }
-    await this.#gate.end()
+    await this.#gate.end(new Set(tasks.map(({ fields }) => fields.election)))
+    const present = new Set(tasks.flatMap(({ key, work = key }) => [key, work]))
     this.#publications.keep(present)
     for (const known of [this.#offered, this.#refused])
       for (const key of known.keys()) if (!present.has(key)) known.delete(key)
   }
 
-  async #fulfil(key: string, duty: Duty, election: ElectionWithCeremony): Promise<void> {
-    const logger = this.#dependencies.logger.child({
-      election: election.record.draft.uuid,
-      duty: duty.kind,
-      attempt: election.ceremony.attempt,
-    })
-    await this.#offer(key, logger, async () => {
-      const rows = await this.#rowsFor(duty, election)
-      if (rows === undefined) return undefined
-      return duty.mixing === undefined
-        ? await act(this.#actor, duty, election)
-        : await this.#nextPart(duty, election, rows, logger)
-    })
+  async #tasks(): Promise<Task[]> {
+    const { board } = this.#dependencies
+    const elections = await board.elections()
+    for (const record of board.resting?.() ?? []) await this.#answers.noteEnded(record)
+    return [
+      ...elections.flatMap((election) => this.#taskOf(election) ?? []),
+      ...(await board.batches()).flatMap((open) => this.#ticketTaskOf(open) ?? []),
+    ]
   }
 
-  /** Submits the transaction for a duty, again and again until the duty is gone. */
-  async #offer(key: string, logger: Logger, create: () => Promise<Act | undefined>): Promise<void> {
+  #taskOf(election: ElectionWithCeremony): Task | undefined {
+    const duty = dutyOf(election, this.#publicKey)
+    if (duty === undefined) return undefined
+    const { record, ceremony } = election
+    const { networkId } = this.#actor
+    const { kind, mixing } = duty
+    const isCeremony = record.phase === 'draft'
+    const work = `${kind}/${isCeremony ? stepView(networkId, kind, election) : tallyView(networkId, election)}`
+    // Each part of a shuffle or decryption is a transaction of its own.
+    const key = mixing?.before === undefined ? work : `${work}/${toHex(mixing.before.digest)}`
+    return {
+      key,
+      work,
+      administrator: toHex(record.administrator),
+      fields: { election: record.draft.uuid, duty: kind, attempt: ceremony.attempt },
+      create: (logger) =>
+        isCeremony ? this.#answer(duty, election) : this.#count(work, duty, election, logger),
+    }
+  }
+
+  #ticketTaskOf(open: OpenBatch): Task | undefined {
+    const duty = this.#tickets.dutyOf(open)
+    if (duty === undefined) return undefined
+    return {
+      key: duty.key,
+      administrator: toHex(open.election.administrator),
+      fields: { election: open.election.draft.uuid, duty: duty.kind, batch: open.batch.number },
+      create: () => this.#tickets.act(duty, open),
+    }
+  }
+
+  /** Submits the transaction for a duty, again and again until the duty is gone. Returns whether it did so now. */
+  async #offer({ key, fields, create }: Task): Promise<boolean> {
     const { clock, board } = this.#dependencies
     const known = this.#offered.get(key)
-    if (known && (board.isWaiting(known.id) || clock.monotonic() - known.at < TRUSTEE_RETRY_MS)) return
+    if (known && (board.isWaiting(known.id) || clock.monotonic() - known.at < TRUSTEE_RETRY_MS)) return false
+    const logger = this.#dependencies.logger.child(fields)
     const offered = known ?? (await this.#make(key, logger, create))
-    if (offered === undefined || this.#isStopped) return
+    if (offered === undefined || this.#isStopped) return false
     this.#offered.set(key, { ...offered, at: clock.monotonic() })
     const { code, detail: reason } = await board.submit(offered.bytes)
     if (code === 'accepted' || code === 'known') logger.info('trustee: submitted its transaction', { code })
     else logger.warn('trustee: its transaction was refused; submits it again', { code, reason })
+    return true
   }
 
-  async #make(
-    key: string,
-    logger: Logger,
-    create: () => Promise<Act | undefined>,
-  ): Promise<Offered | undefined> {
+  async #make(key: string, logger: Logger, create: Task['create']): Promise<Offered | undefined> {
     const { clock } = this.#dependencies
     if (clock.monotonic() < (this.#refused.get(key) ?? 0)) return undefined
-    const made = await create()
+    const made = await create(logger).catch((error: unknown) => {
+      // A quorum can certify a state that no chain has. It must not stop the trustee in other elections.
+      const isImpossible = error instanceof AssertionFailure || error instanceof TypeError
+      if (!isImpossible || this.#dependencies.board.isExecuted) throw error
+      return refuse('refused', `the certified election contradicts itself: ${error.message}`)
+    })
     if (made === undefined) return undefined
     if (made.ok) {
       await clock.pause()
@@ -197,34 +237,33 @@ export class Trustee {
     return undefined
   }
 
-  /** The ciphertexts for a shuffle or decryption; empty if the duty needs none. Undefined if it has to wait. */
-  async #rowsFor({ kind }: Duty, election: ElectionWithCeremony): Promise<MixedRows | undefined> {
-    if (kind === 'shuffle') return this.#gate.checkedRows(election)
-    return kind === 'decryption' ? await this.#gate.rowsToDecrypt(election) : []
+  /** The answer to a step of a ceremony. Undefined if it has to wait. */
+  async #answer(duty: Duty, election: ElectionWithCeremony): Promise<Act | undefined> {
+    const made = await act(this.#actor, duty, election)
+    return made.ok ? await this.#answers.release(duty, election, made.value) : made
   }
 
-  /** The next part of a shuffle or decryption. Undefined while it is being made. */
-  async #nextPart(
+  /** The decryption of a tally, or the next part of a shuffle or decryption. Undefined if it has to wait. */
+  async #count(
+    work: string,
     duty: Duty,
     election: ElectionWithCeremony,
-    rows: MixedRows,
     logger: Logger,
   ): Promise<Act | undefined> {
-    const work = workOf(duty, election)
+    const admitted = await this.#answers.admit(duty.place, election)
+    if (!admitted.ok) return admitted
+    const gate = this.#gate
+    const rows = duty.kind === 'shuffle' ? gate.checkedRows(election) : await gate.rowsToDecrypt(election)
+    if (rows === undefined) return undefined
+    if (duty.mixing === undefined) return await act(this.#actor, duty, election)
     if (!this.#publications.has(work)) {
       const job = await mixingJob(this.#actor, duty, election, rows)
       if (!job.ok) return job
       this.#publications.begin(work, election.record.draft.uuid, job.value, logger)
     }
-    const part = this.#publications.next(work, duty.mixing?.before)
+    const part = this.#publications.next(work, duty.mixing.before)
     if (part === undefined) return undefined
     const { networkId, seed } = this.#actor
     return ok(signTransaction(networkId, part, trusteeSigningKey(seed)))
   }
-}
-
-/** Names what a trustee publishes for an election: a transaction, or a shuffle or decryption in parts. */
-function workOf({ kind, mixing }: Duty, { record, ceremony }: ElectionWithCeremony): string {
-  const work = `${record.draft.uuid}/${kind}/${ceremony.attempt}`
-  return mixing === undefined ? work : `${work}/${mixing.shuffles}`
 }

@@ -107,9 +107,11 @@ export function createClientBoard(
     const known = exchanges.get(uuid)
     if (known !== undefined) return known
     const read = await client.election(uuid)
-    if (read.ok) exchanges.set(uuid, read.value)
-    else isAlone(read.error)
-    return read.ok ? read.value : undefined
+    if (!read.ok) isAlone(read.error)
+    // Peers that are behind show the exchange without its result.
+    if (!read.ok || read.value.record.phase !== 'tallied') return undefined
+    exchanges.set(uuid, read.value)
+    return read.value
   }
 
   return {
@@ -118,6 +120,7 @@ export function createClientBoard(
       if (await look()) tell(true, '')
       return [...own.values()].filter(({ record }) => mayHaveDuty(record.phase))
     },
+    resting: () => [...own.values()].map(({ record }) => record).filter(({ phase }) => phase !== 'draft'),
     batches: async () => {
       const found: OpenBatch[] = []
       for (const { record: election } of own.values())

@@ -100,7 +100,14 @@ async function compareWithSeeds(
   const members = ceremony.members.map(({ place }) => names[place] ?? '')
   const { draft } = record
   const networkId = networkIdOf(new Uint8Array(await readFile(town.genesis)))
-  const expected = materialFromSeeds(networkId, draft, ceremony.attempt, members, (name) => seeds.get(name)!)
+  const expected = materialFromSeeds(
+    networkId,
+    draft,
+    ceremony.attempt,
+    members,
+    (name) => seeds.get(name)!,
+    record.administrator,
+  )
   assert.deepEqual(materialOnChain(record, ceremony), expected)
 }
 

@@ -2,7 +2,7 @@
  * Named trustees for tests, and the key material that their ceremony must produce. It is computed only from their seeds, and compared with what is on
  * the chain (T23).
  */
-import { toHex, unwrap } from '../../../base/index.ts'
+import { concat, toHex, unwrap } from '../../../base/index.ts'
 import { encodePoint, GENERATOR, multiplySecret, sha256 } from '../../../crypto/index.ts'
 import {
   ceremonyKeys,
@@ -12,12 +12,15 @@ import {
 } from '../../../election/index.ts'
 import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../../../ledger/index.ts'
 import {
+  type CeremonyPlace,
   ceremonyPolynomial,
   ceremonySeed,
-  type ElectionPlace,
+  type DealingPlace,
   mandatoryPrivateKey,
   trusteePublicKey,
 } from '../../../node/keys/trustee-secrets.ts'
+import { draftHash } from '../../../node/trustee/views.ts'
+import { keyOf } from '../parties.ts'
 
 /** Returns the seed of a trustee. The trustee in a validator's daemon has the validator's name. */
 export function seedOf(name: string): Uint8Array {
@@ -56,6 +59,27 @@ export interface KeyMaterial {
 
 const pointOf = (secret: bigint): string => toHex(encodePoint(multiplySecret(GENERATOR, secret)))
 
+/** Returns what the secrets of an attempt with these members cover. */
+export function placesOf(
+  networkId: Uint8Array,
+  draft: ElectionDraft,
+  attempt: number,
+  members: readonly string[],
+  seed: (name: string) => Uint8Array = seedOf,
+  administrator: Uint8Array = keyOf('administrator 1'),
+): { readonly place: CeremonyPlace; readonly dealing: DealingPlace } {
+  const names = [...draft.mandatoryTrustees, ...draft.trustees].map(({ name }) => name)
+  const place = {
+    draftHash: draftHash(networkId, { draft, administrator }),
+    members: members.map((name) => names.indexOf(name)),
+  }
+  const memberKeys = members.map((name) => {
+    const { signing, decryption } = ceremonyKeys(ceremonySeed(seed(name), place, attempt))
+    return concat(...[signing, decryption].map((key) => encodePoint(multiplySecret(GENERATOR, key))))
+  })
+  return { place, dealing: { ...place, memberKeys } }
+}
+
 /** Computes the material of one attempt with these members from their seeds. */
 export function materialFromSeeds(
   networkId: Uint8Array,
@@ -63,11 +87,12 @@ export function materialFromSeeds(
   attempt = 1,
   members: readonly string[] = draft.trustees.map(({ name }) => name),
   seed: (name: string) => Uint8Array = seedOf,
+  administrator?: Uint8Array,
 ): KeyMaterial {
-  const place: ElectionPlace = { networkId, uuid: draft.uuid }
+  const { place, dealing } = placesOf(networkId, draft, attempt, members, seed, administrator)
   const keys = members.map((name) => ceremonyKeys(ceremonySeed(seed(name), place, attempt)))
   const points = members.map((name) =>
-    coefficientPoints(ceremonyPolynomial(seed(name), place, attempt, draft.trusteeThreshold)),
+    coefficientPoints(ceremonyPolynomial(seed(name), dealing, attempt, draft.trusteeThreshold)),
   )
   const singles = draft.mandatoryTrustees.map(({ name }) => mandatoryPrivateKey(seed(name), place, attempt))
   const combined = combinedCoefficients(points)

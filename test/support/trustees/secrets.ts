@@ -9,7 +9,7 @@ import {
   mandatoryPrivateKey,
   trusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
-import { seedOf } from './material.ts'
+import { placesOf, seedOf } from './material.ts'
 
 /** The members of one attempt. */
 export interface AttemptOf {
@@ -23,17 +23,17 @@ export function secretsOf(
   draft: ElectionDraft,
   attempts: readonly AttemptOf[],
 ): readonly string[] {
-  const place = { networkId, uuid: draft.uuid }
   const names = [...draft.mandatoryTrustees, ...draft.trustees].map(({ name }) => name)
   return [
     ...names.flatMap((name) => [...bytesForms(seedOf(name)), ...bytesForms(trusteeSigningKey(seedOf(name)))]),
     ...attempts.flatMap(({ attempt, members }) => {
+      const { place, dealing } = placesOf(networkId, draft, attempt, members)
       const singles = draft.mandatoryTrustees.map(({ name }) =>
         mandatoryPrivateKey(seedOf(name), place, attempt),
       )
       const seeds = members.map((name) => ceremonySeed(seedOf(name), place, attempt))
       const polynomials = members.map((name) =>
-        ceremonyPolynomial(seedOf(name), place, attempt, draft.trusteeThreshold),
+        ceremonyPolynomial(seedOf(name), dealing, attempt, draft.trusteeThreshold),
       )
       const shares = members.map((_, j) => polynomials.map((one) => polynomialAt(one, j + 1)))
       const sums = shares.map((list) => modOrder(list.reduce((sum, share) => sum + share, 0n)))

@@ -16,6 +16,7 @@ import {
 import type { SubmitOutcome } from '../../../network/index.ts'
 import { ceremonySeed, trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'
+import { ceremonyPlace } from '../../../node/trustee/secrets.ts'
 import { seedOf } from './material.ts'
 
 /** The name of the corrupted trustee, and the real board. */
@@ -37,6 +38,7 @@ export function tampering(
   change: (transaction: Transaction) => Promise<Transaction | undefined>,
 ): TrusteeBoard {
   return {
+    isExecuted: board.isExecuted === true,
     elections: () => board.elections(),
     batches: () => board.batches(),
     checkTally: (standing, options) => board.checkTally(standing, options),
@@ -67,8 +69,10 @@ export function resigned({ networkId, name }: Corrupted, body: Unsigned<Transact
 }
 
 /** Returns the corrupted trustee's private keys in an attempt. */
-export function stolenKeys({ networkId, name }: Corrupted, uuid: string, attempt: number): CeremonyKeys {
-  return ceremonyKeys(ceremonySeed(seedOf(name), { networkId, uuid }, attempt))
+export function stolenKeys({ networkId, name }: Corrupted, election: ElectionWithCeremony): CeremonyKeys {
+  return ceremonyKeys(
+    ceremonySeed(seedOf(name), ceremonyPlace(networkId, election), election.ceremony.attempt),
+  )
 }
 
 /** Returns the election from the real board. */

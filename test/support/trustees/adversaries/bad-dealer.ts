@@ -6,6 +6,7 @@ import { assert, unwrap } from '../../../../base/index.ts'
 import { modOrder } from '../../../../crypto/index.ts'
 import { createShare, decodeTrusteeCertificate, polynomialAt } from '../../../../election/index.ts'
 import { ceremonyPolynomial } from '../../../../node/keys/trustee-secrets.ts'
+import { dealingPlace } from '../../../../node/trustee/secrets.ts'
 import { seededRandom } from '../../parties.ts'
 import { seedOf } from '../material.ts'
 import { type Adversary, resigned, standingOf, stolenKeys, tampering } from '../tampering.ts'
@@ -23,12 +24,12 @@ export function badDealer(victim: number): Adversary {
       const { networkId, name } = corrupted
       const polynomial = ceremonyPolynomial(
         seedOf(name),
-        { networkId, uuid },
+        dealingPlace(networkId, { record, ceremony }),
         attempt,
         record.draft.trusteeThreshold,
       )
       const wrong = modOrder(polynomialAt(polynomial, victim + 1) + 1n)
-      const keys = stolenKeys(corrupted, uuid, attempt)
+      const keys = stolenKeys(corrupted, { record, ceremony })
       const share = createShare(keys, encryption, wrong, seededRandom(`bad share of ${name}`))
       return resigned(corrupted, { ...transaction, shares: transaction.shares.with(victim, share) })
     })

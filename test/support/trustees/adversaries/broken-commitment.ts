@@ -36,7 +36,7 @@ export function otherDealing(
   { record, ceremony }: ElectionWithCeremony,
 ): Transaction {
   const { name } = corrupted
-  const keys: CeremonyKeys = stolenKeys(corrupted, dealing.uuid, dealing.attempt)
+  const keys: CeremonyKeys = stolenKeys(corrupted, { record, ceremony })
   const context = contextOf(record.draft, ceremony)
   const secret = Array.from({ length: context.threshold }, (_, k) =>
     deriveScalar(seedOf(name), `another polynomial/${dealing.attempt}/${k}`),

@@ -18,7 +18,7 @@ export function falseAccuser(accused: number): Adversary {
       const dealing = await corrupted.board.transaction(dealer.dealing.transaction)
       assert(dealing?.kind === 'ceremonyDealing', 'the dealing is finalised')
       const share = dealing.shares[number]!
-      const { decryption } = stolenKeys(corrupted, uuid, attempt)
+      const { decryption } = stolenKeys(corrupted, { record, ceremony })
       const random = seededRandom(`false complaint of ${corrupted.name}`)
       const complaint = encodeComplaint(createComplaint(decryption, unwrap(decodeShare(share)), random))
       const branch = proveShare(dealing.shares, number)

@@ -58,14 +58,14 @@ async function copied(
   transaction: TransactionOf<'ceremonyCertificate'>,
   { encryption }: TrusteeCertificate,
 ): Promise<Transaction> {
-  const { uuid, attempt, trustee } = transaction
+  const { uuid, trustee } = transaction
   const { record, ceremony } = await standingOf(corrupted, uuid)
   const number = memberNumber(ceremony, trusteePlace(record.draft, trustee) ?? -1)
   assert(number !== undefined, 'the copier is a member')
   const { verification } = unwrap(decodeTrusteeCertificate(transaction.certificate))
   const text = certificateText(contextOf(record.draft, ceremony), number + 1, { verification, encryption })
   const random = seededRandom(`copy by ${corrupted.name}`)
-  const signature = signMessage(stolenKeys(corrupted, uuid, attempt).signing, text, random)
+  const signature = signMessage(stolenKeys(corrupted, { record, ceremony }).signing, text, random)
   const certificate = encodeTrusteeCertificate({ verification, encryption, signature })
   return resigned(corrupted, { ...transaction, certificate })
 }

@@ -1,0 +1,142 @@
+/**
+ * Lets a trustee act only under one draft for each election, and answer each step of a ceremony only once (T24). The
+ * record is on disk before an answer leaves the machine.
+ *
+ * The secrets themselves are bound to the draft and the members (`trustee-secrets.ts`), which needs no record. The
+ * record is needed for complaints, because a complaint opens a share of the real attempt. So a trustee either complains
+ * or publishes its key share, and never complains once the election has opened by its own clock.
+ *
+ * Secrets of earlier releases are not bound to the draft. The first draft that this release sees for such an election
+ * counts. A dealing or complaint reveals these secrets, and the earlier release kept no record of its own. So the
+ * trustee gives one only if its daemon has executed the chain, or if its operator allows it.
+ */
+import { ok, RecentMap, type Result, reasonOf, refuse, toHex } from '../../base/index.ts'
+import type { ElectionWithCeremony } from '../../client/index.ts'
+import type { ElectionRecord, Transaction } from '../../ledger/index.ts'
+import type { Clock } from '../clock.ts'
+import type { CeremonyAnswers, Decryptions } from '../home/trustee-decryptions.ts'
+import { recordNumber, trusteePublicKey } from '../keys/trustee-secrets.ts'
+import { MAX_SETTLED_ELECTIONS } from '../limits.ts'
+import { type Act, type Actor, type ActRefusal, OTHER_SEED } from './acts.ts'
+import type { TrusteeBoard } from './board.ts'
+import type { Duty } from './duty.ts'
+import type { DecryptionGate } from './gate.ts'
+import { attemptSecrets } from './secrets.ts'
+import { draftHash, stepView } from './views.ts'
+
+interface Dependencies {
+  readonly clock: Pick<Clock, 'now'>
+  readonly board: Pick<TrusteeBoard, 'isExecuted'>
+  readonly decryptions: Decryptions
+  readonly gate: Pick<DecryptionGate, 'allowsEarlierSecrets'>
+}
+
+type Admitted = Result<void, ActRefusal>
+
+export class Answers {
+  readonly #actor: Actor
+  readonly #dependencies: Dependencies
+  readonly #publicKey: Uint8Array
+  /** The hashes of the drafts that are on record with a finished ceremony. */
+  readonly #ended = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
+  /** The finished ceremonies in which this trustee's parts follow from its seed. */
+  readonly #own = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
+
+  constructor(actor: Actor, dependencies: Dependencies) {
+    this.#actor = actor
+    this.#dependencies = dependencies
+    this.#publicKey = trusteePublicKey(actor.seed)
+  }
+
+  /** Records that an election's ceremony is over. Refuses if another draft is on record. */
+  async noteEnded(record: ElectionRecord): Promise<Admitted> {
+    const hash = toHex(draftHash(this.#actor.networkId, record))
+    if (this.#ended.has(hash)) return ok(undefined)
+    const noted = await this.#change(record, (known) => ok({ ...known, isEnded: true, steps: {} }))
+    if (noted.ok) this.#ended.set(hash, true)
+    return noted
+  }
+
+  /** Refuses a shuffle or decryption unless the trustee made its key under this draft. */
+  async admit(place: number, election: ElectionWithCeremony): Promise<Admitted> {
+    const view = stepView(this.#actor.networkId, 'decryption', election)
+    if (!this.#own.has(view) && attemptSecrets(this.#actor, place, election) === undefined) return OTHER_SEED
+    this.#own.set(view, true)
+    return await this.noteEnded(election.record)
+  }
+
+  /** Records an answer to a step of a ceremony, and returns it if it may be sent. Undefined if it waits for the operator. */
+  async release(duty: Duty, election: ElectionWithCeremony, answer: Transaction): Promise<Act | undefined> {
+    const { record, ceremony } = election
+    const isComplaint = answer.kind === 'ceremonyComplaint'
+    if (isComplaint && this.#dependencies.clock.now() >= record.draft.opensAt)
+      return refuse('refused', 'a share is bad, but the election has opened by the clock of this machine')
+    const view = stepView(this.#actor.networkId, duty.kind, election)
+    const isEarlier =
+      (isComplaint || answer.kind === 'ceremonyDealing') &&
+      attemptSecrets(this.#actor, duty.place, election)?.isEarlier[isComplaint ? 'keys' : 'secret']
+    const recorded = await this.#change(record, async (known) => {
+      const next = withAnswer(known, ceremony.attempt, duty.kind, view)
+      return next.ok && isEarlier ? await this.#withEarlierSecrets(record, view, next.value) : next
+    })
+    if (recorded.ok) return ok(answer)
+    return recorded === WAITS ? undefined : recorded
+  }
+
+  async #withEarlierSecrets(
+    record: ElectionRecord,
+    view: string,
+    next: CeremonyAnswers,
+  ): Promise<Result<CeremonyAnswers, ActRefusal>> {
+    const { board, decryptions, gate } = this.#dependencies
+    if ((await decryptions.recorded({ ...next, kind: 'tally' })) !== undefined) return ENDED
+    const isOwnChain = board.isExecuted === true && (await decryptions.restoredAt()) === undefined
+    return isOwnChain || (await gate.allowsEarlierSecrets(record, view)) ? ok(next) : WAITS
+  }
+
+  /** Changes the record of an election, if it has this draft or none. */
+  async #change(
+    record: ElectionRecord,
+    change: (
+      known: CeremonyAnswers,
+    ) => Result<CeremonyAnswers, ActRefusal> | Promise<Result<CeremonyAnswers, ActRefusal>>,
+  ): Promise<Admitted> {
+    const { decryptions } = this.#dependencies
+    const { networkId, seed } = this.#actor
+    const { uuid } = record.draft
+    const of = { network: toHex(networkId), election: uuid, trustee: toHex(this.#publicKey) }
+    const [file, draft] = [recordNumber(seed, uuid), toHex(draftHash(networkId, record))]
+    try {
+      const known = (await decryptions.answers(file, of)) ?? { ...of, draft, attempt: 0, steps: {} }
+      if (known.draft !== draft)
+        return refuse(
+          'refused',
+          `it knows this election with the draft ${known.draft}, and is shown ${draft}`,
+        )
+      const next = await change(known)
+      if (!next.ok) return next
+      await decryptions.recordAnswers(file, next.value)
+      return ok(undefined)
+    } catch (error) {
+      return refuse('later', `cannot use the record of ceremonies: ${reasonOf(error)}`)
+    }
+  }
+}
+
+function withAnswer(
+  known: CeremonyAnswers,
+  attempt: number,
+  step: Duty['kind'],
+  view: string,
+): Result<CeremonyAnswers, ActRefusal> {
+  if (known.isEnded) return ENDED
+  if (attempt < known.attempt)
+    return refuse('refused', `it has answered attempt ${known.attempt}, and is shown attempt ${attempt}`)
+  const steps = attempt === known.attempt ? known.steps : {}
+  if ((steps[step] ?? view) !== view)
+    return refuse('refused', 'it has answered this step, and is now shown other members or other parts')
+  return ok({ ...known, attempt, steps: { ...steps, [step]: view } })
+}
+
+const ENDED = refuse('refused', 'the key ceremony of this election is over, and it is shown another one')
+const WAITS = refuse('later', 'it waits for the operator')

@@ -1,0 +1,116 @@
+/** Finds the secrets with which a trustee takes part in an attempt, and checks them against its finalised parts. */
+import { concat, equalBytes } from '../../base/index.ts'
+import type { ElectionWithCeremony } from '../../client/index.ts'
+import { encodePoint, GENERATOR, multiplySecret, POINT_BYTES } from '../../crypto/index.ts'
+import { type CeremonyKeys, ceremonyKeys, coefficientBytes, coefficientPoints } from '../../election/index.ts'
+import { commitmentTo } from '../../ledger/index.ts'
+import {
+  type CeremonyPlace,
+  ceremonyPolynomial,
+  ceremonySeed,
+  type DealingPlace,
+  mandatoryPrivateKey,
+  trusteePublicKey,
+} from '../keys/trustee-secrets.ts'
+import { draftHash } from './views.ts'
+
+export interface AttemptSecrets {
+  readonly keys: CeremonyKeys
+  /** The secret whose public points the trustee commits to: a mandatory trustee's private key, or a member's polynomial. */
+  readonly secret: readonly bigint[]
+  /** Which of the two an earlier release made. They are not bound to the draft (`answers.ts`). */
+  readonly isEarlier: { readonly keys: boolean; readonly secret: boolean }
+}
+
+interface Holder {
+  readonly networkId: Uint8Array
+  readonly seed: Uint8Array
+}
+
+export function ceremonyPlace(
+  networkId: Uint8Array,
+  { record, ceremony }: ElectionWithCeremony,
+): CeremonyPlace {
+  return { draftHash: draftHash(networkId, record), members: ceremony.members.map(({ place }) => place) }
+}
+
+export function dealingPlace(networkId: Uint8Array, election: ElectionWithCeremony): DealingPlace {
+  const memberKeys = election.ceremony.members.flatMap(
+    ({ certificate }) => certificate?.subarray(0, 2 * POINT_BYTES) ?? [],
+  )
+  return { ...ceremonyPlace(networkId, election), memberKeys }
+}
+
+/**
+ * Returns the secrets of the trustee at a place of the draft. Undefined if its finalised parts do not follow from its
+ * seed under this draft. A secret of an earlier release is chosen only if its public part is already finalised. Nothing
+ * here publishes such a part, so a new election never has one.
+ */
+export function attemptSecrets(
+  holder: Holder,
+  place: number,
+  election: ElectionWithCeremony,
+): AttemptSecrets | undefined {
+  const { networkId, seed } = holder
+  const { record, ceremony } = election
+  const { attempt } = ceremony
+  const { uuid, trusteeThreshold } = record.draft
+  const single = ceremony.mandatory[place]
+  const member = ceremony.members.find((one) => one.place === place)
+  const commitment = (single ?? member)?.commitment
+  const [bound, earlier] = [ceremonyPlace(networkId, election), { networkId, uuid }]
+  const keys = fitting(
+    (isEarlier) => ceremonyKeys(ceremonySeed(seed, isEarlier ? earlier : bound, attempt)),
+    ({ signing, decryption }) => beginsWithKeys(member?.certificate, [signing, decryption]),
+  )
+  const secretOf = (isEarlier: boolean): readonly bigint[] =>
+    single === undefined
+      ? ceremonyPolynomial(
+          seed,
+          isEarlier ? earlier : dealingPlace(networkId, election),
+          attempt,
+          trusteeThreshold,
+        )
+      : [mandatoryPrivateKey(seed, isEarlier ? earlier : bound, attempt)]
+  const secret = fitting(
+    secretOf,
+    (one) =>
+      beginsWithKeys(single?.key, one) &&
+      (commitment === undefined || equalBytes(commitment, commitmentOf(holder, election, one))),
+  )
+  if (keys === undefined || secret === undefined) return undefined
+  return {
+    keys: keys.value,
+    secret: secret.value,
+    isEarlier: { keys: keys.isEarlier, secret: secret.isEarlier },
+  }
+}
+
+/** The hash by which a trustee commits to the public points of a secret. */
+export function commitmentOf(
+  { networkId, seed }: Holder,
+  { record, ceremony: { attempt } }: ElectionWithCeremony,
+  secret: readonly bigint[],
+): Uint8Array {
+  const step = { networkId, uuid: record.draft.uuid, attempt, trustee: trusteePublicKey(seed) }
+  return commitmentTo(step, coefficientBytes(coefficientPoints(secret)))
+}
+
+/** Derives a secret as this release does, and if that one does not fit, as earlier releases did. */
+function fitting<T>(
+  derive: (isEarlier: boolean) => T,
+  fits: (value: T) => boolean,
+): { readonly value: T; readonly isEarlier: boolean } | undefined {
+  for (const isEarlier of [false, true]) {
+    const value = derive(isEarlier)
+    if (fits(value)) return { value, isEarlier }
+  }
+  return undefined
+}
+
+/** Whether bytes begin with the public keys of these private keys. True if there are no bytes. */
+function beginsWithKeys(bytes: Uint8Array | undefined, privateKeys: readonly bigint[]): boolean {
+  if (bytes === undefined) return true
+  const keys = concat(...privateKeys.map((key) => encodePoint(multiplySecret(GENERATOR, key))))
+  return equalBytes(bytes.subarray(0, keys.length), keys)
+}

@@ -1,0 +1,99 @@
+/** Has the board check tallies in the background, and remembers the newest verdict on each election. */
+import { reasonOf, refuse } from '../../base/index.ts'
+import type { ElectionWithCeremony } from '../../client/index.ts'
+import type { MixedRows } from '../../ledger/index.ts'
+import type { Clock } from '../clock.ts'
+import { RECOUNT_PROGRESS_MS, TRUSTEE_RETRY_MS } from '../limits.ts'
+import type { Logger } from '../log.ts'
+import type { TrusteeBoard } from './board.ts'
+import { tallyView } from './views.ts'
+
+interface Dependencies {
+  readonly clock: Clock
+  readonly board: Pick<TrusteeBoard, 'checkTally'>
+  readonly logger: Logger
+  /** Called when a tally was found to be right. */
+  readonly onChange: () => void
+  readonly tell: (uuid: string, level: 'warn' | 'error', message: string, fields: { reason: string }) => void
+}
+
+interface Check {
+  /** The verdict holds only for this view. */
+  readonly view: string
+  readonly abort: AbortController
+  rows?: MixedRows
+  retryAt?: number
+}
+
+export class TallyChecks {
+  readonly #networkId: Uint8Array
+  readonly #dependencies: Dependencies
+  /** By election. */
+  readonly #checks = new Map<string, Check>()
+  /** Tallies are checked one after the other, because each may have a hundred thousand ballots. */
+  #turn: Promise<void> = Promise.resolve()
+  #isStopped = false
+
+  constructor(networkId: Uint8Array, dependencies: Dependencies) {
+    this.#networkId = networkId
+    this.#dependencies = dependencies
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true
+    this.keep(new Set())
+    await this.#turn
+  }
+
+  /** Forgets the verdicts on all other elections, and stops their checks. */
+  keep(uuids: ReadonlySet<string>): void {
+    for (const [uuid, { abort }] of this.#checks) {
+      if (uuids.has(uuid)) continue
+      abort.abort()
+      this.#checks.delete(uuid)
+    }
+  }
+
+  /** The present ciphertexts of the mixnet, once tally and shuffles were found to be correct. Starts the check if necessary. */
+  rows(election: ElectionWithCeremony): MixedRows | undefined {
+    if (this.#isStopped) return undefined
+    const { uuid } = election.record.draft
+    const view = tallyView(this.#networkId, election)
+    const known = this.#checks.get(uuid)
+    const now = this.#dependencies.clock.monotonic()
+    if (known?.view === view && now < (known.retryAt ?? Number.POSITIVE_INFINITY)) return known.rows
+    known?.abort.abort()
+    const check = { view, abort: new AbortController() }
+    this.#checks.set(uuid, check)
+    this.#turn = this.#turn.then(() => this.#run(election, check))
+    return undefined
+  }
+
+  async #run(election: ElectionWithCeremony, check: Check): Promise<void> {
+    const { signal } = check.abort
+    if (signal.aborted) return
+    const { clock, board, logger, onChange, tell } = this.#dependencies
+    const { draft, ballots: of } = election.record
+    let last = clock.monotonic()
+    const onProgress = (ballots: number): void => {
+      if (clock.monotonic() - last < RECOUNT_PROGRESS_MS) return
+      last = clock.monotonic()
+      const fields = { election: draft.uuid, ballots, of }
+      logger.info('trustee: verifies the ballots before it decrypts the tally', fields)
+    }
+    const checked = await board
+      .checkTally(election, { signal, onProgress })
+      .catch((error: unknown) => refuse('later', reasonOf(error)))
+    if (signal.aborted) return
+    if (checked.ok) {
+      check.rows = checked.value
+      return onChange()
+    }
+    const { code, detail: reason } = checked.error
+    if (code === 'later') {
+      check.retryAt = clock.monotonic() + TRUSTEE_RETRY_MS
+      tell(draft.uuid, 'warn', 'trustee: cannot verify the ballots yet and tries again', { reason })
+    } else
+      tell(draft.uuid, 'error', 'trustee: refuses to decrypt a certified tally that is wrong', { reason })
+  }
+}

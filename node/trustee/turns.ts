@@ -1,0 +1,13 @@
+/** Shares a trustee's time between administrators, so that the many drafts of one do not delay those of another. */
+
+/** Orders items so that the groups take turns. Each group keeps its own order. */
+export function byTurns<T>(items: readonly T[], groupOf: (item: T) => string): readonly T[] {
+  const counts = new Map<string, number>()
+  const numbered = items.map((item) => {
+    const group = groupOf(item)
+    const turn = counts.get(group) ?? 0
+    counts.set(group, turn + 1)
+    return { item, turn }
+  })
+  return numbered.sort((a, b) => a.turn - b.turn).map(({ item }) => item)
+}

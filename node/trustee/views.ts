@@ -1,0 +1,85 @@
+/**
+ * Names what a trustee was shown. A quorum can certify other contents for the same election, so every answer, cache and
+ * verdict of a trustee is filed under a hash of all that it is about.
+ */
+import { remembered, toHex } from '../../base/index.ts'
+import type { ElectionWithCeremony } from '../../client/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import { type Ceremony, type ElectionDraft, type ElectionRecord, signingBytes } from '../../ledger/index.ts'
+import type { Duty } from './duty.ts'
+
+/** The hashes of a draft, by network and administrator. Drafts can be large, and each block asks again. */
+const hashesOf = remembered((_: ElectionDraft) => new Map<string, Uint8Array>())
+
+/** The SHA-256 of the bytes that the administrator signed: the network, the draft and the administrator's key. */
+export function draftHash(
+  networkId: Uint8Array,
+  { draft, administrator }: Pick<ElectionRecord, 'draft' | 'administrator'>,
+): Uint8Array {
+  const [hashes, key] = [hashesOf(draft), `${toHex(networkId)}/${toHex(administrator)}`]
+  const hash = hashes.get(key) ?? sha256(signingBytes(networkId, { kind: 'draft', draft, administrator }))
+  hashes.set(key, hash)
+  return hash
+}
+
+type Value = Uint8Array | string | number | bigint | boolean | undefined | readonly Value[]
+
+/** Hashes values in nested lists, in hexadecimal. */
+export function hashOf(...values: readonly Value[]): string {
+  return toHex(sha256(JSON.stringify(plain(values))))
+}
+
+function plain(value: Value): unknown {
+  if (value instanceof Uint8Array) return toHex(value)
+  if (typeof value === 'object') return value.map(plain)
+  return typeof value === 'bigint' ? String(value) : value
+}
+
+/** The hash of a ceremony before each duty. A step's own parts are left out, because they arrive during the step. */
+const stepsOf = remembered(({ attempt, members, mandatory }: Ceremony): Record<Duty['kind'], string> => {
+  const certificate = hashOf(
+    attempt,
+    mandatory.length,
+    members.map(({ place }) => place),
+  )
+  const commitment = hashOf(
+    certificate,
+    members.map((member) => member.certificate),
+  )
+  const dealing = hashOf(
+    commitment,
+    [...mandatory, ...members].map((one) => one.commitment),
+  )
+  const share = hashOf(
+    dealing,
+    mandatory.map(({ key }) => key),
+    members.map((one) => [one.dealing?.polynomial, one.dealing?.sharesRoot]),
+  )
+  return { certificate, commitment, dealing, key: dealing, share, shuffle: share, decryption: share }
+})
+
+/** Names the draft and all earlier steps of the ceremony, as a duty depends on them. */
+export function stepView(
+  networkId: Uint8Array,
+  kind: Duty['kind'],
+  { record, ceremony }: ElectionWithCeremony,
+): string {
+  return hashOf(draftHash(networkId, record), stepsOf(ceremony)[kind])
+}
+
+/** Names all that the check of a tally is about. The head of the board is left out, because decryptions move it. */
+export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
+  const { electionKey, electionHash, roll, ballots, ballotsRoot, voted, votedWeight, tally, mixing } =
+    election.record
+  return hashOf(
+    stepView(networkId, 'decryption', election),
+    [electionKey, electionHash, roll?.hash],
+    [ballots, ballotsRoot, voted, votedWeight, tally && tallyHash(tally)],
+    mixing && [
+      mixing.turn === 0,
+      mixing.shuffles.map(({ owner, hash, signature }) => [owner, hash, signature]),
+    ],
+  )
+}
+
+const tallyHash = remembered((tally: Uint8Array) => sha256(tally))

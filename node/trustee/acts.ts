@@ -25,6 +25,7 @@ import {
   encodeTrusteeKey,
   openShare,
   polynomialAt,
+  proveFactors,
   verifyPublicPolynomial,
 } from '../../election/index.ts'
 import {
@@ -183,10 +184,13 @@ class Part {
     assert(tally.ok, 'a finalised tally is well-formed')
     const key = await this.decryptionKey()
     if (!key.ok) return key
-    const decryption = createPartialDecryption(election, tally.value, key.value, this.#actor.random)
+    const { random } = this.#actor
+    const decryption = createPartialDecryption(election, tally.value, key.value, random)
     const { uuid, trustee } = this.#step
     const body = { uuid, trustee, decryption: encodePartialDecryption(decryption) }
-    return ok(this.#sign({ kind: 'partialDecryption', ...body }))
+    if (this.#record.safeguards === undefined) return ok(this.#sign({ kind: 'partialDecryption', ...body }))
+    const factorProof = proveFactors(election, tally.value, decryption.factors, key.value, random)
+    return ok(this.#sign({ kind: 'partialDecryption', ...body, factorProof }))
   }
 
   async decryptionKey(): Promise<Result<bigint, ActRefusal>> {

@@ -48,8 +48,9 @@ export class Answers {
     this.#publicKey = trusteePublicKey(actor.seed)
   }
 
-  /** Records that an election's ceremony is over. Refuses if another draft is on record. */
-  async noteEnded(record: ElectionRecord): Promise<Admitted> {
+  /** Records an election's draft, and whether its ceremony is over. Refuses if another draft is on record. */
+  async note(record: ElectionRecord): Promise<Admitted> {
+    if (record.phase === 'draft') return await this.#change(record, ok)
     const hash = toHex(draftHash(this.#actor.networkId, record))
     if (this.#ended.has(hash)) return ok(undefined)
     const noted = await this.#change(record, (known) => ok({ ...known, isEnded: true, steps: {} }))
@@ -62,7 +63,7 @@ export class Answers {
     const view = stepView(this.#actor.networkId, 'decryption', election)
     if (!this.#own.has(view) && attemptSecrets(this.#actor, place, election) === undefined) return OTHER_SEED
     this.#own.set(view, true)
-    return await this.noteEnded(election.record)
+    return await this.note(election.record)
   }
 
   /** Records an answer to a step of a ceremony, and returns it if it may be sent. Undefined if it waits for the operator. */

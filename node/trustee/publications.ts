@@ -10,6 +10,7 @@ import {
   type MixJob,
   type Publication,
   splitMixing,
+  splitProvedDecryption,
   type TransactionOf,
   type Unsigned,
 } from '../../ledger/index.ts'
@@ -66,7 +67,8 @@ export class Publications {
       const began = clock.monotonic()
       logger.info('trustee: begins its part in the mixnet', { ballots })
       try {
-        work.parts = splitMixing(uuid, this.#publicKey, await mixer(job, signal))
+        const split = job.kind === 'proved-decryption' ? splitProvedDecryption : splitMixing
+        work.parts = split(uuid, this.#publicKey, await mixer(job, signal))
         const tookMs = Math.round(clock.monotonic() - began)
         logger.info('trustee: publishes its part in the mixnet', { parts: work.parts.length, tookMs })
         onChange()
@@ -115,7 +117,7 @@ export async function mixingJob(
   const key = await decryptionKey(actor, duty, election)
   if (!key.ok) return key
   return ok({
-    kind: 'decryption',
+    kind: record.safeguards === undefined ? 'decryption' : 'proved-decryption',
     election: json,
     rows,
     tally: record.tally,

@@ -49,7 +49,7 @@ interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
   readonly decryptions: Decryptions
   readonly gate: Pick<DecryptionGate, 'allowsTickets'>
-  readonly answers: Pick<Answers, 'admit' | 'noteEnded'>
+  readonly answers: Pick<Answers, 'admit' | 'note'>
   readonly mixer: Mixer
 }
 
@@ -102,7 +102,7 @@ export class TicketOpener {
       const admitted = await answers.admit(duty.place, open.exchange)
       if (!admitted.ok) return admitted
       // The election's draft names the registrars whose signatures count.
-      const known = await answers.noteEnded(open.election)
+      const known = await answers.note(open.election)
       if (!known.ok) return known
       if (duty.kind === 'ticket-shuffle') return ok(await this.#shuffle(open))
       if (!(await this.#dependencies.gate.allowsTickets(open))) return undefined

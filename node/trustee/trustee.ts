@@ -7,7 +7,7 @@
 import { AssertionFailure, ok, refuse, toHex } from '../../base/index.ts'
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import type { Random } from '../../crypto/index.ts'
-import { encodeTransaction, signTransaction, transactionId } from '../../ledger/index.ts'
+import { encodeTransaction, signTransaction, transactionId, withStep } from '../../ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import type { Decryptions } from '../home/trustee-decryptions.ts'
 import { trusteePublicKey, trusteeSigningKey } from '../keys/trustee-secrets.ts'
@@ -22,7 +22,7 @@ import { type Mixer, mixOnThread } from './mixer.ts'
 import { mixingJob, Publications } from './publications.ts'
 import { TicketOpener } from './tickets.ts'
 import { byTurns } from './turns.ts'
-import { stepView, tallyView } from './views.ts'
+import { hashOf, stepView, tallyView } from './views.ts'
 
 interface Options {
   readonly networkId: Uint8Array
@@ -160,7 +160,7 @@ export class Trustee {
   async #tasks(): Promise<Task[]> {
     const { board } = this.#dependencies
     const elections = await board.elections()
-    for (const record of board.resting?.() ?? []) await this.#answers.noteEnded(record)
+    for (const record of board.resting?.() ?? []) await this.#answers.note(record)
     return [
       ...elections.flatMap((election) => this.#taskOf(election) ?? []),
       ...(await board.batches()).flatMap((open) => this.#ticketTaskOf(open) ?? []),
@@ -174,9 +174,11 @@ export class Trustee {
     const { networkId } = this.#actor
     const { kind, mixing } = duty
     const isCeremony = record.phase === 'draft'
-    const work = `${kind}/${isCeremony ? stepView(networkId, kind, election) : tallyView(networkId, election)}`
-    // Each part of a shuffle or decryption is a transaction of its own.
-    const key = mixing?.before === undefined ? work : `${work}/${toHex(mixing.before.digest)}`
+    const view = isCeremony ? stepView(networkId, kind, election) : tallyView(networkId, election)
+    // A decryption that is under way at the upgrade to version 4 is made again, with the proof of its factors.
+    const work = hashOf(kind, view, kind === 'decryption' && record.safeguards !== undefined)
+    // Each part of a shuffle or decryption is a transaction of its own, signed for the trustee's present step.
+    const key = hashOf(work, mixing?.before?.digest, mixing && (record.safeguards?.mixingSteps[duty.place] ?? 0))
     return {
       key,
       work,
@@ -264,6 +266,6 @@ export class Trustee {
     const part = this.#publications.next(work, duty.mixing.before)
     if (part === undefined) return undefined
     const { networkId, seed } = this.#actor
-    return ok(signTransaction(networkId, part, trusteeSigningKey(seed)))
+    return ok(signTransaction(networkId, withStep(election.record, part), trusteeSigningKey(seed)))
   }
 }

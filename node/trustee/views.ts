@@ -69,12 +69,15 @@ export function stepView(
 
 /** Names all that the check of a tally is about. The head of the board is left out, because decryptions move it. */
 export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
+  const { safeguards } = election.record
   const { electionKey, electionHash, roll, ballots, ballotsRoot, voted, votedWeight, tally, mixing } =
     election.record
   return hashOf(
     stepView(networkId, 'decryption', election),
     [electionKey, electionHash, roll?.hash],
     [ballots, ballotsRoot, voted, votedWeight, tally && tallyHash(tally)],
+    // The upgrade to version 4 gives earlier shuffles the step 0, which changes nothing.
+    safeguards?.shuffleSteps.flatMap(({ owner, step }) => (step === 0 ? [] : [owner, step])) ?? [],
     mixing && [
       mixing.turn === 0,
       mixing.shuffles.map(({ owner, hash, signature }) => [owner, hash, signature]),

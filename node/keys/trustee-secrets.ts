@@ -30,7 +30,7 @@ export interface ElectionPlace {
 
 /** What the secrets of an attempt cover. */
 export interface CeremonyPlace {
-  /** SHA-256 of the bytes that the administrator signed: the network, the draft and the administrator's key. */
+  /** Covers the network, the draft and the administrator's key (`node/trustee/views.ts`). */
   readonly draftHash: Uint8Array
   /** The members' places in the draft. */
   readonly members: readonly number[]

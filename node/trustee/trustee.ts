@@ -178,7 +178,11 @@ export class Trustee {
     // A decryption that is under way at the upgrade to version 4 is made again, with the proof of its factors.
     const work = hashOf(kind, view, kind === 'decryption' && record.safeguards !== undefined)
     // Each part of a shuffle or decryption is a transaction of its own, signed for the trustee's present step.
-    const key = hashOf(work, mixing?.before?.digest, mixing && (record.safeguards?.mixingSteps[duty.place] ?? 0))
+    const key = hashOf(
+      work,
+      mixing?.before?.digest,
+      mixing && (record.safeguards?.mixingSteps[duty.place] ?? 0),
+    )
     return {
       key,
       work,

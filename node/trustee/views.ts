@@ -2,22 +2,30 @@
  * Names what a trustee was shown. A quorum can certify other contents for the same election, so every answer, cache and
  * verdict of a trustee is filed under a hash of all that it is about.
  */
-import { remembered, toHex } from '../../base/index.ts'
+import { concat, remembered, toHex } from '../../base/index.ts'
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { sha256 } from '../../crypto/index.ts'
-import { type Ceremony, type ElectionDraft, type ElectionRecord, signingBytes } from '../../ledger/index.ts'
+import {
+  type Ceremony,
+  type ElectionDraft,
+  type ElectionRecord,
+  encodeTransaction,
+} from '../../ledger/index.ts'
 import type { Duty } from './duty.ts'
 
 /** The hashes of a draft, by network and administrator. Drafts can be large, and each block asks again. */
 const hashesOf = remembered((_: ElectionDraft) => new Map<string, Uint8Array>())
 
-/** The SHA-256 of the bytes that the administrator signed: the network, the draft and the administrator's key. */
+/** The SHA-256 of the network's id and of the transaction of a draft, with zeros for the signature, which no record has. */
 export function draftHash(
   networkId: Uint8Array,
   { draft, administrator }: Pick<ElectionRecord, 'draft' | 'administrator'>,
 ): Uint8Array {
   const [hashes, key] = [hashesOf(draft), `${toHex(networkId)}/${toHex(administrator)}`]
-  const hash = hashes.get(key) ?? sha256(signingBytes(networkId, { kind: 'draft', draft, administrator }))
+  const known = hashes.get(key)
+  if (known !== undefined) return known
+  const bytes = encodeTransaction({ kind: 'draft', draft, administrator, signature: new Uint8Array(64) })
+  const hash = sha256(concat(networkId, bytes))
   hashes.set(key, hash)
   return hash
 }

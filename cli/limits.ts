@@ -16,7 +16,7 @@ export const SECRET_BYTES_MAX = 4096
 export const TESTNET_VALIDATORS_MAX = 100
 export const TESTNET_REGISTRARS_MAX = 32
 /** The newest protocol version, as in the ledger, which the program does not load to show its help. */
-export const PROTOCOL_VERSION_MAX = 3
+export const PROTOCOL_VERSION_MAX = 4
 /** Validators of a demo. With this number of processes, one machine still finishes in minutes. */
 export const DEMO_VALIDATORS_MAX = 32
 /** Voters of a demo. `psephos load` is the command for larger numbers. */

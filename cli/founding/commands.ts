@@ -87,16 +87,19 @@ function defineCreate(genesis: Command): void {
     .requiredOption('--card <file...>', 'cards of institutions, from `psephos init`')
     .requiredOption('--administrator <file...>', 'cards of administrators (`psephos keys create`)')
     .requiredOption('--registrar <file...>', 'cards of registrars (`psephos keys create`)')
-    .number('--protocol <version>', 'protocol version; 2 needs a release after 0.4 on all nodes', {
+    .number('--protocol <version>', 'protocol version; all nodes need a release that knows it', {
       min: 1,
       max: PROTOCOL_VERSION_MAX,
-      preset: 1,
+      preset: PROTOCOL_VERSION_MAX,
     })
     .option('--out <file>', 'the file to write', 'genesis.json')
     .explain(`
 The same name, protocol version and cards, in any order, give the same bytes on every machine. So anybody can check the
-file. Version 2 also brings elections with lists, rankings and grades. A running network can change to it later
-(psephos governance propose upgrade).`)
+file: \`psephos genesis show\` names its version. Releases up to 0.5 made version 1 by default, so check their files with
+--protocol 1.
+
+Choose an older version only if a founder cannot install this release: in versions 1 to 3, one trustee can falsify a
+decryption. A running network can upgrade later (psephos governance propose upgrade).`)
     .examples(
       'psephos genesis create --name "Votes of Athens" --card city.json university.json bar.json paper.json --administrator clerk.card.json --registrar registrar.card.json',
     )

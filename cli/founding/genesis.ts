@@ -10,6 +10,7 @@ import { createFounderHome, joinNetwork } from '../../office/founding/founder-ho
 import { foundNetwork } from '../../office/founding/founding.ts'
 import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
 import { readTrust } from '../../office/network.ts'
+import { risksText } from '../../office/risks.ts'
 import { idText, indent } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { requireOwner } from '../operating/owner.ts'
@@ -80,6 +81,8 @@ export async function runGenesisCreate(options: GenesisCreateOptions, context: C
   const file = genesisFile(genesis)
   await writeNewFile(options.out, file, 0o644)
   const networkId = networkIdOf(file)
+  const risks = risksText(options.protocol)
+  if (risks !== undefined) context.warn(risks)
   context.say(
     `${options.out} begins the network:`,
     '',

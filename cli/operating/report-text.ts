@@ -1,6 +1,7 @@
 /** A node's report as text: first what the node does and which nodes it is waiting for, then tables. */
 import { durationText, listText } from '../../base/index.ts'
 import { proposerOf } from '../../consensus/index.ts'
+import { risksText } from '../../office/risks.ts'
 import { count, isoTime, pairs, table } from '../../office/text.ts'
 import type { Report } from './report.ts'
 
@@ -24,6 +25,8 @@ export function reportText(report: Report): string {
     '',
     validatorsTable(report),
   ]
+  const risks = risksText(report.protocol.version)
+  if (risks !== undefined) parts.push('', `At risk: ${risks}`)
   const rounds = roundsTable(report)
   if (rounds !== undefined) parts.push('', rounds)
   const contradictions = report.validators.flatMap(contradictionLine)

@@ -4,6 +4,7 @@ import { isWebAddress, type Transport } from '../../network/index.ts'
 import { readHome } from '../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
 import { type NetworkOptions, networkOf, withClient } from '../../office/network.ts'
+import { risksOf } from '../../office/risks.ts'
 import type { Context } from '../context.ts'
 import { askReport, type Report } from './report.ts'
 import { reportText } from './report-text.ts'
@@ -12,7 +13,7 @@ import { reportText } from './report-text.ts'
 export async function runStatus(options: NetworkOptions, context: Context): Promise<void> {
   const report = await withNode(options, context, (ask) => ask())
   context.say(reportText(report))
-  context.end({ ok: true, ...report })
+  context.end({ ok: true, ...report, risks: risksOf(report.protocol.version) })
 }
 
 /** Runs `use` with a function that fetches a new report at each call, over one connection while it lasts. */

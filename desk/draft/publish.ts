@@ -15,6 +15,7 @@ import { actions, button, facts, field, form, hidden, passphraseField } from '..
 import { workingScreen, workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { namesText } from '../names.ts'
+import { risksHtml } from '../network/risks.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { zonedText } from '../times.ts'
 import { keepProofreader } from '../trial/record.ts'
@@ -76,6 +77,7 @@ async function checking(
 ${questionsHtml(texts, read.value.draft.questions)}</div>
 ${factsOf(visit, read.value, draft)}
 ${warningsHtml(texts, warnings)}
+${await risksHtml(texts, town!)}
 ${situation.files.isTried ? undefined : html`<p>${t.notTried} <a href="${linkTo('trial', { election: uuid })}">${texts.elections.tasks.trial}</a></p>`}
 <p><a class="button secondary" href="${address}">${t.change}</a></p>
 ${

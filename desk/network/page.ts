@@ -11,6 +11,7 @@ import { namesText } from '../names.ts'
 import type { Answer, Mistakes, Page, Screen, Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
 import { timeText } from '../times.ts'
+import { risksHtml } from './risks.ts'
 
 export const networkPage: Page = { path: 'network', needsNoNetwork: true, show, take }
 
@@ -39,7 +40,7 @@ ${actions(button(t.find))}`,
 async function chosen({ texts, town, folder, now }: Visit): Promise<Screen> {
   const t = texts.network
   const { trust, options } = town!
-  const reading = await town!.offices()
+  const [reading, risks] = await Promise.all([town!.offices(), risksHtml(texts, town!)])
   const parties = reading.value?.next ?? trust.genesis
   const names = (all: readonly { readonly name: string }[]): string => {
     const own = all.map(({ name }) => name)
@@ -48,6 +49,7 @@ async function chosen({ texts, town, folder, now }: Visit): Promise<Screen> {
   return {
     title: t.title,
     body: html`${reading.value && reading.problem === undefined ? html`<p>${t.reachable(timeText(texts, reading.value.time, now))}</p>` : undefined}
+${risks}
 ${facts([
   [t.name, trust.genesis.network],
   [t.validators, names(parties.validators)],

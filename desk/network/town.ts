@@ -7,6 +7,7 @@ import type {
   CertifiedElection,
   CertifiedExchange,
   CertifiedGenesis,
+  CertifiedGovernance,
   CertifiedPoll,
   Client,
   Trust,
@@ -89,6 +90,11 @@ export class Town {
   /** Who holds which office. */
   offices(): Promise<Reading<CertifiedGenesis>> {
     return this.#read('offices', (client) => client.genesis())
+  }
+
+  /** What the validators have decided, such as the protocol version. */
+  governance(): Promise<Reading<CertifiedGovernance>> {
+    return this.#read('governance', (client) => client.governance())
   }
 
   /** Reads an election anew next time, because the desk has just changed it. */

@@ -10,6 +10,7 @@ import type { Desk } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { Pen } from '../offices.ts'
+import { versionIn } from '../risks.ts'
 import { count } from '../text.ts'
 import { contentOf, exchangeDrafts, uuidOfContents } from './exchange-drafts.ts'
 import type { ExchangeFields } from './exchange-field.ts'
@@ -71,9 +72,7 @@ export async function planAll(
 
 /** Exchanges are decrypted like rankings. */
 async function requireMixnet({ client }: Connection): Promise<void> {
-  const { governance, height } = orFail(await client.governance())
-  const { upgrade, version: present } = governance
-  const version = upgrade !== undefined && height >= upgrade.from ? upgrade.version : present
+  const version = versionIn(orFail(await client.governance()))
   if (rulesOf(RELEASE, version)?.hasAllQuestions !== true)
     throw new OfficeError(
       'wrong-version',

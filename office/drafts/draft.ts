@@ -3,12 +3,14 @@ import { createUuid } from '../../election/index.ts'
 import type { ElectionDraft } from '../../ledger/index.ts'
 import { systemRandom } from '../../node/random.ts'
 import type { Desk } from '../desk.ts'
-import { OfficeError, ofFile, usageError } from '../error.ts'
+import { OfficeError, ofFile, orFail, usageError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { DRAFT_BYTES_MAX } from '../limits.ts'
 import { machineTimeZone } from '../local-time.ts'
+import type { Connection } from '../network.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
 import { readStructured } from '../reading/structured.ts'
+import { risksText, versionIn } from '../risks.ts'
 import { sendAndWait } from '../transact.ts'
 import { warnOfWeights } from '../voters/roll.ts'
 import type { VoterOptions } from '../voters/voter-list.ts'
@@ -78,6 +80,7 @@ export async function draftFromFile(
       )
   }
   return withOffice('administrator', options, desk, async (connection, administrator, { next: genesis }) => {
+    await warnOfRisks(connection, desk)
     const newUuid = (): string => (exchange === undefined ? createUuid(systemRandom) : UNNAMED)
     const surroundings = { genesis, now: Date.now(), newUuid }
     const { parameters } = genesis
@@ -119,4 +122,9 @@ export async function draftFromFile(
     await keepTranslations()
     return { draft, height, ...weights }
   })
+}
+
+async function warnOfRisks({ client }: Connection, desk: Desk): Promise<void> {
+  const risks = risksText(versionIn(orFail(await client.governance())))
+  if (risks !== undefined) desk.warn(risks)
 }

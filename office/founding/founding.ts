@@ -7,6 +7,7 @@ import {
   DEFAULT_PARAMETERS,
   type Genesis,
   genesisFile,
+  NEWEST_VERSION,
   OLDEST_VERSION,
   type Parameters,
   type Party,
@@ -17,7 +18,7 @@ import { CARD_LIFETIME_MS, MAX_NAME_LENGTH } from '../../node/limits.ts'
 
 interface Choices {
   readonly parameters?: Parameters
-  /** The protocol version with which the network begins. Default: 1. */
+  /** The protocol version with which the network begins. Default: the newest one. */
   readonly protocol?: number
 }
 
@@ -28,7 +29,7 @@ export function foundNetwork(
   network: string,
   cards: readonly Card[],
   now: number,
-  { parameters = DEFAULT_PARAMETERS, protocol = OLDEST_VERSION }: Choices = {},
+  { parameters = DEFAULT_PARAMETERS, protocol = NEWEST_VERSION }: Choices = {},
 ): Result<Genesis, FoundingRefusal> {
   const twice = repeated(cards)
   if (twice !== undefined) return refuse('card-repeated', twice)

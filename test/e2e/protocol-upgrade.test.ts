@@ -5,6 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { NEWEST_VERSION } from '../../ledger/index.ts'
 import { inTemporaryDirectory } from '../support/temporary-directory.ts'
 import { expectRefusal, psephos, psephosJson, requireBuild, until } from './processes.ts'
 import { someOffices, statusOf } from './town.ts'
@@ -16,18 +17,27 @@ import { someOffices, statusOf } from './town.ts'
 const BLOCKS_AHEAD = [6, 20, 60]
 /** Enough for two more commands before the effect. */
 const BLOCKS_FOR_COMMANDS = 20
+const UNKNOWN = NEWEST_VERSION + 1
 
-/** Decides on version 3, in a network of one validator, and waits until it holds. */
+/** Decides on the newest version, in a network of one validator, and waits until it holds. */
 async function upgrade(home: string): Promise<void> {
   for (const ahead of BLOCKS_AHEAD) {
     const { height } = await statusOf(home)
-    const propose = ['governance', 'propose', 'upgrade', '--protocol', '3', '--at', `${height + ahead}`]
+    const propose = [
+      'governance',
+      'propose',
+      'upgrade',
+      '--protocol',
+      `${NEWEST_VERSION}`,
+      '--at',
+      `${height + ahead}`,
+    ]
     if ((await psephos([...propose, '--home', home])).exitCode === 0) break
   }
   const holds = async (): Promise<true | undefined> =>
-    (await statusOf(home)).protocol.version === 3 ? true : undefined
-  await until('version 3 holds', holds, 90_000)
-  // Commands read the version from the last block, which has to be one of version 3.
+    (await statusOf(home)).protocol.version === NEWEST_VERSION ? true : undefined
+  await until('the newest version holds', holds, 90_000)
+  // Commands read the version from the last block, which has to be one of that version.
   const { height } = await statusOf(home)
   await until(
     'a block has it',
@@ -42,7 +52,10 @@ describe('an upgrade of the protocol that a daemon does not know', function () {
 
   it('is announced by status, stops the daemon in order at its height, and leaves the home whole', () =>
     inTemporaryDirectory(async (directory) => {
-      const { homes, transport } = await someOffices(join(directory, 'town'), 1, ['--protocol', '2'])
+      const { homes, transport } = await someOffices(join(directory, 'town'), 1, [
+        '--protocol',
+        `${NEWEST_VERSION - 1}`,
+      ])
       await transport.stop()
       const home = homes[0] ?? ''
       const genesis = join(home, 'genesis.json')
@@ -59,18 +72,28 @@ describe('an upgrade of the protocol that a daemon does not know', function () {
       )
       await upgrade(home)
       const at = (await statusOf(home)).height + BLOCKS_FOR_COMMANDS
-      const propose = ['governance', 'propose', 'upgrade', '--protocol', '4', '--at', `${at}`, '--home', home]
+      const propose = [
+        'governance',
+        'propose',
+        'upgrade',
+        '--protocol',
+        `${UNKNOWN}`,
+        '--at',
+        `${at}`,
+        '--home',
+        home,
+      ]
       assert.equal((await psephosJson<{ decided: boolean }>(propose)).decided, true)
       const { stdout } = await psephos(['status', '--home', home])
       assert.match(
         stdout,
-        new RegExp(`version 4 from height ${at} on, in \\d+ blocks, .*THIS NODE WILL STOP`),
+        new RegExp(`version ${UNKNOWN} from height ${at} on, in \\d+ blocks, .*THIS NODE WILL STOP`),
       )
 
       const ended = await daemon
       assert.equal(ended.exitCode, 1)
       assert.match(ended.stderr, /"level":"warn",.*install a release that knows the next protocol version/)
-      const reason = new RegExp(`upgrade-needed: protocol version 4 holds from height ${at} on`)
+      const reason = new RegExp(`upgrade-needed: protocol version ${UNKNOWN} holds from height ${at} on`)
       assert.match(ended.stderr, new RegExp(`\\nerror: ${reason.source}`))
       await expectRefusal(['start', '--home', home], 'upgrade-needed', reason)
       const { exitCode, stdout: findings } = await psephos(['repair', '--home', home])

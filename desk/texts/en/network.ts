@@ -41,4 +41,17 @@ export const NETWORK = {
     `The network has not answered since ${time}. You can go on with everything that needs no network.`,
   answersAgain: 'The network answers again.',
   otherStory: 'A desk belongs to one network. For another network, start "psephos desk" with another folder.',
+
+  oldRules: (version: number) => `This network uses old rules (version ${version})`,
+  untilUpgraded: 'Until the network is upgraded:',
+  risks: {
+    decryption:
+      'One keeper of the key of the ballots can falsify the decryption. They could choose the result of a ranking, spoil the exchange of voting codes or block a result.',
+    replays:
+      'Anybody can send old signed messages again. This can undo a list of voters, delay the count or repeat an old proposal of the institutions.',
+    paperTotals: 'One registrar can undo totals of paper ballots that the registrars had agreed on.',
+    limits: 'Limits on the number of elections and ballots work only if every institution keeps to them.',
+  },
+  askForUpgrade: (version: number) =>
+    `Ask the institutions that keep the record to upgrade the network to version ${version} before your next election opens.`,
 }

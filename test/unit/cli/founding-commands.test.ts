@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { toHex, unwrap } from '../../../base/index.ts'
 import { publicKeyOf } from '../../../crypto/index.ts'
-import { networkIdOf, parseGenesis } from '../../../ledger/index.ts'
+import { NEWEST_VERSION, networkIdOf, parseGenesis } from '../../../ledger/index.ts'
 import { loadKey, openHome, type ValidatorCard } from '../../../node/index.ts'
 import { MAX_LISTEN_ADDRESSES } from '../../../node/limits.ts'
 import { readDraft } from '../../../office/drafts/draft-file.ts'
@@ -209,6 +209,14 @@ describe('psephos genesis', () => {
         assert.equal(toHex((await openHome(at(name))).networkId), id)
       }
       await done('genesis join --home @city @again.json')
+    }))
+
+  it('begins with the newest protocol version, and says what is at risk in an older one', () =>
+    withFounders(async ({ create, done, run }) => {
+      assert.equal((await done(`${CREATE} @newest.json ${create}`)).protocolVersion, NEWEST_VERSION)
+      const { stdout, stderr } = await run(`${CREATE} @first.json ${create} --protocol 1`)
+      assert.match(stdout, /with protocol version 1\n/)
+      assert.match(stderr, /one trustee can falsify a decryption/)
     }))
 
   it('refuses cards that were altered, are of another office, or are none', () =>

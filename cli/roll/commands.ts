@@ -10,6 +10,22 @@ const DESPITE_EXCHANGE = [
   'sign this roll even if it does not follow from the exchanges of the election',
 ] as const
 
+const VOTERS = ['--voters <file>', 'your own list of voters, to compare the roll with'] as const
+const REGISTER = [
+  '--register <file...>',
+  'who has which credential of the roll, to compare the people: register.csv, or the entries of voters',
+] as const
+const COMPARING = `
+A roll has no names. With --voters alone, only the number of voters of each weight is compared. With --register, too,
+the register must have exactly the credentials of the roll, and exactly the people of your list, with their weights.
+
+No comparison stops a registrar who made the credentials from voting with them, from sending wrong ones, or from naming
+the wrong owners in the register. Voters who make their own credentials prevent the first two.`
+const SIGNING = `${COMPARING}
+
+Keep the register, and keep it secret. Its fingerprint is noted beside your key, in KEY.registers, and \`roll strike\`
+then takes no other register.`
+
 export function defineRoll(program: Command): void {
   const roll = program
     .command('roll')
@@ -41,11 +57,15 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
     .network()
     .description('check that a roll is valid and fits a list of voters, and show who has signed it')
     .argument('<file>', 'the roll.json to check')
-    .option('--voters <file>', 'the list of voters, to compare their number and weights')
+    .option(...VOTERS)
+    .option(...REGISTER)
     .listOfPeople()
     .option('--election <uuid>', 'the election on the chain to compare the roll with, and its exchanges')
     .option(...WITHOUT_ABANDONED)
-    .examples('psephos roll check letters/roll.json --voters voters.csv --election UUID --home ./town/node-1')
+    .explain(COMPARING)
+    .examples(
+      'psephos roll check letters/roll.json --voters voters.csv --register letters/register.csv --election UUID --home ./town/node-1',
+    )
     .runs(async () => (await import('./roll.ts')).runCheck)
   roll
     .command('publish')
@@ -53,9 +73,15 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
     .description('publish the public credentials on the chain, and sign them')
     .argument('<uuid>')
     .argument('<file>', 'the roll.json of `credentials generate` or `collect`, or of `roll exchange`')
+    .option(...VOTERS)
+    .option(...REGISTER)
+    .listOfPeople()
     .option(...DESPITE_EXCHANGE)
     .option(...WITHOUT_ABANDONED)
     .timeout()
+    .explain(`${SIGNING}
+
+Until a roll is accepted, you can publish another one, which replaces yours. The other registrars must then sign again.`)
     .examples('psephos roll publish UUID letters/roll.json --key ./town/registrar-1.key --home ./town/node-1')
     .runs(async () => (await import('./roll.ts')).runPublish)
   roll
@@ -64,9 +90,16 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
     .description('co-sign a roll that another registrar published')
     .argument('<uuid>')
     .argument('<file>', 'the same roll, as this registrar received and checked it')
+    .option(...VOTERS)
+    .option(...REGISTER)
+    .listOfPeople()
     .option(...DESPITE_EXCHANGE)
     .option(...WITHOUT_ABANDONED)
     .timeout()
+    .explain(SIGNING)
+    .examples(
+      'psephos roll sign UUID roll.json --voters voters.csv --register register.csv --key ./town/registrar-2.key --home ./town/node-2',
+    )
     .runs(async () => (await import('./roll.ts')).runSign)
   roll
     .command('strike')
@@ -78,6 +111,7 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
       "who voted on paper: a name or id of the list of voters, a credential, or the code of a voter's telephone, per line",
     )
     .option('--register <file...>', 'who has which credential: register.csv, or the entries of voters')
+    .option('--despite-register', 'use a register that is not the one with which you signed the roll')
     .option('--station <name>', 'the polling station that took the codes, as the voters typed it')
     .listOfPeople()
     .option('--yes', 'do it without asking')
@@ -86,6 +120,9 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
 Voters can be struck off from the time when the election is ready until it closes. This cannot be undone. A voter is
 struck off when as many registrars as must sign the roll have given this command, each with a list that they have
 checked. If your list grows, give the longer file again: the command only adds the new voters.
+
+Give the register with which you signed the roll, never a newer file from another registrar: the register decides whose
+ballot is taken out. If you signed with --register, the command refuses any other.
 
 Voters who made their own credentials show a code on their telephone, with which they give up the credential. Scan one
 code per line, and hand out the paper ballot when this command has taken it. If it says that all of them were struck off

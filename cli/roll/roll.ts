@@ -11,12 +11,12 @@ export async function runCheck(file: string, options: RollCheckOptions, context:
   const { voters: list, election } = options
   if (election === undefined && (options.home ?? options.genesis ?? options.peer) !== undefined)
     throw usageError('say with --election UUID which election of the network the roll is for')
-  const { roll, weights, standing, isExchanged = false } = await checkRoll(file, options, context)
+  const { roll, weights, standing, compared, isExchanged = false } = await checkRoll(file, options, context)
   const hash = toHex(roll.hash)
   const totalWeight = roll.entries.reduce((sum, { weight }) => sum + weight, 0n)
   context.say(
     `${file} is a sound roll: ${roll.entries.length} different credentials, total weight ${totalWeight}, hash ${hash}.`,
-    ...(list === undefined ? [] : [`It has as many voters as ${list}, with the same weights.`]),
+    ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
     ...(isExchanged
       ? [`It follows from the exchanges of election ${election}: their archives were verified here.`]
       : []),
@@ -29,9 +29,30 @@ export async function runCheck(file: string, options: RollCheckOptions, context:
     totalWeight,
     hash,
     weights,
+    compared,
     ...(isExchanged && { isExchanged }),
     ...standing,
   })
+}
+
+/** Says what was compared with the list of voters, and what was not. */
+function comparedText(compared: CheckedRoll['compared'], list: string | undefined): readonly string[] {
+  switch (compared) {
+    case 'nothing':
+      return [
+        'NOT COMPARED: who is on the roll. If another registrar made it, add --voters FILE and --register FILE.',
+      ]
+    case 'numbers':
+      return [
+        `It has as many voters as ${list}, with the same weights.`,
+        'NOT COMPARED: whether they are the same people. If another registrar made the roll, add --register FILE.',
+      ]
+    case 'people':
+      return [
+        `By the register, each credential belongs to a different person in ${list}, with the right weight.`,
+        'This does not show that these people have their credentials, or that the maker of the credentials has deleted them.',
+      ]
+  }
 }
 
 function standingText(
@@ -49,19 +70,25 @@ type Act = (uuid: string, file: string, options: SigningOptions, context: Contex
 const reporting =
   (act: typeof signRollFile): Act =>
   async (uuid, file, options, context) =>
-    report(uuid, await act(uuid, file, options, context), context)
+    report(uuid, await act(uuid, file, options, context), options.voters, context)
 
 export const runPublish: Act = reporting(publishRollFile)
 export const runSign: Act = reporting(signRollFile)
 
-function report(election: string, { roll, ...signed }: SignedRoll, context: Context): void {
-  const { accepted, signatures, registrarThreshold } = signed
+function report(
+  election: string,
+  { roll, ...signed }: SignedRoll,
+  list: string | undefined,
+  context: Context,
+): void {
+  const { accepted, signatures, registrarThreshold, compared, isExchanged } = signed
   const voters = roll.entries.length
   const hash = toHex(roll.hash)
   context.say(
     accepted
       ? `The roll of election ${election} is accepted: ${voters} voters, hash ${hash}.`
-      : `The roll of election ${election} is complete; ${registrarThreshold - signatures} more registrars must sign it: psephos roll sign ${election} FILE --key REGISTRAR.key ...`,
+      : `The roll of election ${election} is complete; ${registrarThreshold - signatures} more registrars must sign it: psephos roll sign ${election} FILE ${isExchanged ? '' : '--voters LIST --register REGISTER '}--key REGISTRAR.key ...`,
+    ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
   )
   context.end({ ok: true, election, voters, hash, ...signed })
 }

@@ -24,7 +24,7 @@ export type PlaceId = 'codes' | 'register' | 'lists' | 'mails' | 'paper' | 'atte
 
 export const PLACES: Readonly<Record<PlaceId, Place>> = {
   codes: { find: codes, isEvidence: false },
-  register: { find: (folder) => registersIn(join(folder, 'credentials')), isEvidence: true },
+  register: { find: registers, isEvidence: true },
   lists: { find: lists, isEvidence: true },
   mails: { find: named(/^mail\.jsonl$/), isEvidence: false },
   paper: { find: named(/^paper[.-]/), isEvidence: true },
@@ -53,6 +53,11 @@ async function lists(folder: string): Promise<readonly string[]> {
   const ages = await Promise.all(drafts.map((path) => stat(path).catch(() => undefined)))
   const left = drafts.filter((_, i) => (ages[i]?.mtimeMs ?? Infinity) < Date.now() - LEFT_MS)
   return [...(await named(/^voters-\d+\.|^enrolment(?:\.json)?$/)(folder)), ...left]
+}
+
+/** The register of this desk's codes, and those that it has kept of other registrars' rolls. */
+async function registers(folder: string): Promise<readonly string[]> {
+  return [...(await registersIn(join(folder, 'credentials'))), ...(await named(/^register-/)(folder))]
 }
 
 /** The codes, any letters beside them, and what a desk leaves that is killed while it makes codes. */

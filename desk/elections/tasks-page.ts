@@ -6,6 +6,7 @@ import { namesText } from '../names.ts'
 import { linkTo, type Page, type Screen, type Visit } from '../page.ts'
 import { type DeskFiles, type Task, type TaskId, tasksOf } from '../tasks/index.ts'
 import { dateText, timeText } from '../times.ts'
+import { filesHtml } from '../voters/files.ts'
 import { newId } from './new.ts'
 import { pollScreen } from './poll.ts'
 import { type ElectionVisit, visitElection } from './situation.ts'
@@ -115,7 +116,7 @@ export function awaitedHtml(
   }
   const text = messages[id] ?? t.resultText(name)
   return html`<p class="quiet">${t.awaits(namesText(texts, names), needed, names.length, time)}</p>
-<details><summary>${t.askThem}</summary>${readyText(texts, `text-${id}`, t.askThem, text)}${id === 'signatures' && situation.files.roll !== undefined ? html`<p><a href="${linkTo('roll', { election: uuid })}">${texts.codes.saveRoll}</a></p>` : undefined}</details>`
+<details><summary>${t.askThem}</summary>${readyText(texts, `text-${id}`, t.askThem, text)}${id === 'signatures' && situation.files.roll !== undefined ? filesHtml(texts, uuid) : undefined}</details>`
 }
 
 function abandoned({ texts }: Visit, uuid: string, files: DeskFiles, reason?: string): Html {

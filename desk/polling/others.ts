@@ -13,6 +13,7 @@ import { namesText } from '../names.ts'
 import type { Town } from '../network/town.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { dateText } from '../times.ts'
+import { checkLines } from './checked.ts'
 import { type PaperFile, paperFileOf, ticked } from './paper-file.ts'
 import type { KnownVoter } from './search.ts'
 
@@ -23,9 +24,11 @@ export const paperFilePage: Page = {
     const election = await visitElection(visit, visit.query.election ?? '')
     if (election === undefined) return unknownElection(visit)
     const { sent } = await paperFileOf(election.folder).read()
-    const lines = sent.map(({ name, about, credential }) => csvLine([name, about, credential]))
+    const lines = sent.map(({ name, about, credential, code = '' }) =>
+      csvLine([name, about, credential, code]),
+    )
     return {
-      content: `\ufeff${['name,about,credential', ...lines].join('\n')}\n`,
+      content: `\ufeff${['name,about,credential,code', ...lines].join('\n')}\n`,
       type: 'text/csv; charset=utf-8',
       saveAs: 'voters-on-paper.csv',
     }
@@ -61,10 +64,14 @@ ${actions(button(t.takeOverButton, 'take-over', 'secondary'))}`,
 )}`
 }
 
-/** Takes over a file of another registrar. Returns what is wrong with it. */
+/** Maximum number of names in the message about a file that contradicts the register. */
+const NAMES_SHOWN = 8
+
+/** Takes over a file of another registrar, unless it contradicts `people`, this desk's register. Returns what is wrong with it. */
 export async function takeOver(
   { texts, town }: Visit,
   { uuid, folder }: ElectionVisit,
+  people: readonly KnownVoter[],
   sent: Form,
 ): Promise<Mistakes> {
   const t = texts.paper
@@ -78,7 +85,10 @@ export async function takeOver(
   if (value === undefined) return { file: problem === undefined ? t.badFile : texts.errors['no-peer']! }
   if (!value.isOnRoll && !(await isTicket(town!, uuid, fromHex(first.credential)!)))
     return { file: t.otherElection }
-  await paperFileOf(folder).change((before) => ticked(before, voters!))
+  const { voters: checked, contradicting } = checkLines(texts, uuid, voters!, people)
+  if (contradicting.length > 0)
+    return { file: t.contradicts(namesText(texts, contradicting.slice(0, NAMES_SHOWN))) }
+  await paperFileOf(folder).change((before) => ticked(before, checked))
   return {}
 }
 
@@ -102,6 +112,7 @@ function votersIn(bytes: Uint8Array): readonly KnownVoter[] | undefined {
   return holders.value.map(({ name, credential, columns }) => ({
     name,
     about: columns.about ?? '',
-    credential,
+    credential: credential.toLowerCase(),
+    ...(columns.code ? { code: columns.code } : {}),
   }))
 }

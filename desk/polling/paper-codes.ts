@@ -9,7 +9,7 @@ import type { Form } from '../forms.ts'
 import { actions, button, field, form, hidden } from '../frame/parts.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { paperFileOf, ticked } from './paper-file.ts'
-import { peopleOf } from './people.ts'
+import { paperPeopleOf } from './people.ts'
 import { isStrikeable } from './strike.ts'
 
 export const paperCodesPage: Page = {
@@ -71,8 +71,9 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const paper = paperFileOf(folder)
   const { waiting, sent: struck } = await paper.read()
   if ([...waiting, ...struck].some((one) => one.credential === credential)) return refuse({ code: t.again })
-  const known = (await peopleOf(election))?.find((one) => one.credential === credential)
-  const voter = known ?? { name: t.voter(credential.slice(0, 8)), about: station, credential }
+  const known = (await paperPeopleOf(election))?.find((one) => one.credential === credential)
+  const code = sent.text('code')
+  const voter = known ?? { name: t.voter(credential.slice(0, 8)), about: station, credential, code }
   await paper.change((file) => ticked(file, [voter]))
   return { goTo: `${linkTo('paper-codes', { election: uuid, station, taken: '1' })}#code` }
 }

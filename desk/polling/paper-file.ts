@@ -22,7 +22,9 @@ export interface PaperFile {
   readonly twice?: readonly KnownVoter[] | undefined
 }
 
-const VOTERS = z.array(z.object({ name: z.string(), about: z.string(), credential: z.string() }))
+const VOTERS = z.array(
+  z.object({ name: z.string(), about: z.string(), credential: z.string(), code: z.string().optional() }),
+)
 
 const SCHEMA = z.looseObject({
   version: z.literal(1),
@@ -43,7 +45,8 @@ export function ticked(
   found: readonly string[] = [],
 ): PaperFile {
   const known = new Set([...file.waiting, ...file.sent].map(({ credential }) => credential))
-  const added = voters.filter(({ credential }) => !known.has(credential))
+  const once = new Map(voters.map((voter) => [voter.credential, voter]))
+  const added = [...once.values()].filter(({ credential }) => !known.has(credential))
   return {
     ...file,
     waiting: [...file.waiting, ...added],

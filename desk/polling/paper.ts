@@ -1,5 +1,5 @@
 /** The page for voters on paper: ticks them off by name or by list, and collects them until they are struck off together (`strike.ts`). */
-import { undecidedStrikes } from '../../ledger/index.ts'
+import { type ElectionRecord, undecidedStrikes } from '../../ledger/index.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
@@ -9,6 +9,8 @@ import { workingScreen } from '../frame/working.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { CLOSED, isRegistrar } from '../tasks/task.ts'
 import { dateText, leftText, timeText } from '../times.ts'
+import { comparingOf } from '../voters/compare.ts'
+import { nameHtml, uncheckedAmong } from './checked.ts'
 import { lateHtml, lookForTwice } from './late.ts'
 import { FOUND_MAX, voterButton } from './look-up.ts'
 import { othersHtml, takeOver, takeOverHtml } from './others.ts'
@@ -17,6 +19,7 @@ import { type PaperFile, paperFileOf, ticked, unticked } from './paper-file.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
 import { paperPeopleOf } from './people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from './search.ts'
+import { rankingsHtml } from './strike.ts'
 
 /** Minutes between the end of the voting on paper and the end of the electronic voting: time to tick off the last voters, and for a second registrar. */
 const MARGIN_MINUTES = 30
@@ -73,17 +76,16 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
   if (record === undefined || obstacle !== undefined)
     return { ...common, body: html`<p class="panel">${obstacle}</p>` }
   const file = await paperFileOf(folder).read()
-  if (CLOSED.includes(record.phase)) return { ...common, body: lateHtml(visit, election, record, file) }
+  if (CLOSED.includes(record.phase)) return { ...common, body: await lateHtml(visit, election, record, file) }
   const people = await paperPeopleOf(election)
   if (people !== undefined && file.offered !== undefined) return previewScreen(visit, election, people, file)
   const { closesAt } = record.draft
   const left = closesAt - now
-  const publisher = record.roll === undefined ? '' : situation.nameOf(record.roll.registrar)
   const undecided = undecidedStrikes(record)
   return {
     ...common,
     body: html`${reading.problem && html`<p class="panel">${texts.elections.asOf(timeText(texts, reading.readAt!, now))}</p>`}
-<p>${t.story}</p>
+<p>${t.story}</p>${rankingsHtml(texts, record)}
 ${facts([
   [t.until, dateText(texts, closesAt)],
   ...(left < COUNTDOWN_MS
@@ -91,15 +93,28 @@ ${facts([
     : []),
 ])}
 <p class="quiet">${t.margin(MARGIN_MINUTES)}</p>
+${file.sent.length < undecided ? html`<p class="panel">${t.youAreAwaited(undecided)}</p>` : undefined}
 ${
   people === undefined
-    ? html`<p class="panel">${undecided > 0 && file.sent.length < undecided ? html`${t.youAreAwaited(undecided)} ` : undefined}${t.noRegister(publisher)}</p>${takeOverHtml(visit, uuid, mistakes)}`
+    ? await noRegisterHtml(visit, election, record)
     : html`${searchHtml(visit, uuid, outcome)}${unclearHtml(visit, uuid, file)}${bringHtml(visit, uuid, mistakes)}`
 }
+${people === undefined || record.draft.registrars.length > 1 ? takeOverHtml(visit, uuid, mistakes) : undefined}
 ${paperCodesLink(visit, uuid)}
-${waitingHtml(visit, uuid, file)}
+${waitingHtml(visit, uuid, file, people)}
 ${othersHtml(visit, election, record, file)}`,
   }
+}
+
+/** Says that this desk cannot check names, and leads to the comparison while a register can still be kept. */
+async function noRegisterHtml(
+  { texts }: Visit,
+  election: ElectionVisit,
+  { roll }: ElectionRecord,
+): Promise<Html> {
+  const publisher = roll === undefined ? '' : election.situation.nameOf(roll.registrar)
+  const compare = html`<p><a href="${linkTo('compare', { election: election.uuid })}">${texts.compare.keep}</a></p>`
+  return html`<p class="panel">${texts.paper.noRegister(publisher)}</p>${(await comparingOf(election)) === 'keep' ? compare : undefined}`
 }
 
 function searchHtml({ texts }: Visit, uuid: string, { found, mistakes }: Outcome): Html {
@@ -129,9 +144,15 @@ function namedButton(text: string, label: string, does: string): Html {
   return html`<button type="submit"${attributesOf({ name: 'does', value: does, class: 'plain', 'aria-label': label })}>${text}</button>`
 }
 
-function waitingHtml({ texts }: Visit, uuid: string, { waiting, sent }: PaperFile): Html {
+function waitingHtml(
+  { texts }: Visit,
+  uuid: string,
+  { waiting, sent }: PaperFile,
+  people: readonly RegisteredVoter[] | undefined,
+): Html {
   const t = texts.paper
   const latest = waiting.slice(-LATEST).toReversed()
+  const unchecked = uncheckedAmong(latest, people)
   return html`<section id="waiting" tabindex="-1"><h2>${waiting.length === 0 ? t.nobodyWaiting : t.waiting(waiting.length)}</h2>
 ${sent.length === 0 ? undefined : html`<p>${t.struck(sent.length)}</p>`}
 ${
@@ -141,12 +162,8 @@ ${
 <p><a class="button" href="${linkTo('strike', { election: uuid })}">${t.goOn(waiting.length)}</a></p>
 ${waiting.length > LATEST ? html`<p>${t.latest(LATEST)}</p>` : undefined}
 <ul class="rows">${latest.map(
-        ({
-          name,
-          about,
-          credential,
-        }) => html`<li class="batch"><span>${foreign(name)} <span class="quiet">${foreign(about)}</span></span>
-${form('paper', html`${hidden('election', uuid)}${hidden('voter', credential)}${namedButton(t.untick, t.untickName(name), 'untick')}`)}</li>`,
+        (voter) => html`<li class="batch"><span>${nameHtml(texts, voter, unchecked.includes(voter))}</span>
+${form('paper', html`${hidden('election', uuid)}${hidden('voter', voter.credential)}${namedButton(t.untick, t.untickName(voter.name), 'untick')}`)}</li>`,
       )}</ul>`
 }</section>`
 }
@@ -178,7 +195,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   } else {
     const mistakes =
       does === 'take-over'
-        ? await takeOver(visit, election, sent)
+        ? await takeOver(visit, election, people, sent)
         : await takeList(visit, election, people, sent)
     if (Object.keys(mistakes).length > 0) return screenOf(visit, election, { mistakes })
   }

@@ -11,6 +11,7 @@ import { readVoterList, type Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { countedIn, registerPath } from '../enrolment/evidence.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
+import { keptRegister } from '../voters/kept-register.ts'
 import type { RegisteredVoter } from './search.ts'
 
 /** Cells that tell two people apart. */
@@ -28,7 +29,13 @@ export async function registerOf({ folder, situation }: ElectionVisit): Promise<
 
 /** Reads all voters of the register in the order of the list; undefined like {@link registerOf}. */
 export async function peopleOf(election: ElectionVisit): Promise<readonly RegisteredVoter[] | undefined> {
-  const register = await registerOf(election)
+  return peopleIn(election, await registerOf(election))
+}
+
+async function peopleIn(
+  election: ElectionVisit,
+  register: string | undefined,
+): Promise<readonly RegisteredVoter[] | undefined> {
   if (register === undefined) {
     last.forget()
     return undefined
@@ -37,13 +44,15 @@ export async function peopleOf(election: ElectionVisit): Promise<readonly Regist
 }
 
 /**
- * Reads the voters whom this desk can strike off. If the roll comes from an exchange, these are the people on the registers of the exchanges that were held, and
+ * Reads the voters whom this desk can strike off: those of its own register, or of the one that it kept when it signed the roll.
+ *
+ * If the roll comes from an exchange, these are the people on the registers of the exchanges that were held, and
  * their `credential` is a ticket: nobody knows with which credential they vote.
  */
 export async function paperPeopleOf(
   election: ElectionVisit,
 ): Promise<readonly RegisteredVoter[] | undefined> {
-  const own = await peopleOf(election)
+  const own = await peopleIn(election, (await registerOf(election)) ?? (await keptRegister(election)))
   const counted = own === undefined ? await countedIn(election.folder) : undefined
   if (counted?.isExchange !== true) return own
   const held = new Set(heldExchanges(election.situation).map(({ record }) => record.draft.uuid))

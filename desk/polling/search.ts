@@ -9,6 +9,8 @@ export interface KnownVoter {
   readonly about: string
   /** The public credential in hexadecimal. Nobody can vote with it. */
   readonly credential: string
+  /** The verified code with which a voter who is in no register gave up the credential. `about` is then the polling station. */
+  readonly code?: string | undefined
 }
 
 /** A voter in the register of this desk. */

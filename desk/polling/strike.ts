@@ -1,19 +1,24 @@
 /** Strikes off the collected voters: shows them once more, and wants the registrar's passphrase. An interrupted run goes on where it was, because voters who are struck off already are skipped. */
 
 import { fromHex } from '../../base/index.ts'
-import { foreign, html } from '../../office/report/html.ts'
+import { isNumbers } from '../../election/index.ts'
+import type { ElectionRecord } from '../../ledger/index.ts'
+import { type Html, html } from '../../office/report/html.ts'
 import { strikePaperVoters } from '../../office/voters/strike.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
 import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, form, hidden, passphraseField } from '../frame/parts.ts'
+import { actions, button, choices, form, hidden, passphraseField } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
+import type { Texts } from '../texts/en.ts'
+import { nameHtml, uncheckedAmong } from './checked.ts'
 import { paperFileOf, struckOff } from './paper-file.ts'
+import { paperPeopleOf } from './people.ts'
 
 export const strikePage: Page = {
   path: 'strike',
@@ -28,21 +33,37 @@ async function checking(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const { waiting, unclear } = await paperFileOf(folder).read()
   const back = linkTo('paper', { election: uuid })
   if (waiting.length === 0 || !isStrikeable(situation)) return { goTo: back }
+  const unchecked = new Set(uncheckedAmong(waiting, await paperPeopleOf(election)))
   return {
     title: t.strikeTitle,
     back: [back, t.title],
     mistakes,
     body: html`${workReport(visit, linkTo('strike', { election: uuid }))}
 <p>${t.strikeStory}</p>
-<ol>${waiting.map(({ name, about }) => html`<li>${foreign(name)} <span class="quiet">${foreign(about)}</span></li>`)}</ol>
+<ol>${waiting.map((voter) => html`<li>${nameHtml(texts, voter, unchecked.has(voter))}</li>`)}</ol>
 ${unclear.length === 0 ? undefined : html`<p class="panel">${t.unclearLeft(unclear.length)}</p>`}
+${rankingsHtml(texts, situation.election!.record)}
 <p class="panel">${t.forGood}</p>
 ${form(
   'strike',
-  html`${hidden('election', uuid)}${hidden('seen', versionOf(waiting))}${passphraseField(texts, 'registrar', mistakes)}
+  html`${hidden('election', uuid)}${hidden('seen', versionOf(waiting))}${unchecked.size === 0 ? undefined : trustHtml(texts, mistakes)}${passphraseField(texts, 'registrar', mistakes)}
 ${actions(button(t.strike(waiting.length)))}`,
 )}`,
   }
+}
+
+/** Asks whether the clerk takes the other registrar's word for the names that this desk cannot check. */
+function trustHtml({ paper: t }: Texts, mistakes: Mistakes): Html {
+  const options = [
+    { value: 'yes', text: t.trust },
+    { value: 'no', text: t.noTrust },
+  ]
+  return html`<p class="panel">${t.uncheckedStory}</p>${choices({ name: 'trust', legend: t.trustQuestion, options }, mistakes)}`
+}
+
+/** Warns that the result leaves out rankings and grades on paper; undefined if the election has none. */
+export function rankingsHtml(texts: Texts, { draft }: ElectionRecord): Html | undefined {
+  return draft.questions.some(isNumbers) ? html`<p class="panel">${texts.paper.rankings}</p>` : undefined
 }
 
 /** Whether the clerk can still strike off voters. */
@@ -61,6 +82,18 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const place = linkTo('strike', { election: uuid })
   if (waiting.length === 0 || !isStrikeable(situation)) return { goTo: place }
   if (versionOf(waiting) !== sent.text('seen')) return checking(visit, election, { '': texts.paper.changed })
+  const trust = sent.text('trust')
+  const unchecked = new Set(
+    uncheckedAmong(waiting, await paperPeopleOf(election)).map((one) => one.credential),
+  )
+  if (unchecked.size > 0 && trust === 'no') {
+    await paper.change((before) => ({
+      ...before,
+      waiting: before.waiting.filter(({ credential }) => !unchecked.has(credential)),
+    }))
+    return { goTo: place }
+  }
+  if (unchecked.size > 0 && trust !== 'yes') return checking(visit, election, { trust: texts.paper.noAnswer })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
     return checking(visit, election, { passphrase: texts.errors['passphrase-wrong']! })

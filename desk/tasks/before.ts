@@ -66,6 +66,22 @@ function hasCodesElsewhere({ election, files, registrar }: Situation): boolean {
   )
 }
 
+/** Returns whether the clerk can make codes although another registrar has published some. Otherwise one false roll would stop all desks. */
+export function mayMakeCodes(situation: Situation): boolean {
+  const { election, files } = situation
+  const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
+  if (!isOpen || !isRegistrar(situation) || logsIn(situation) || files.voters === undefined) return false
+  return hasOthersCodes(situation) && !hasCodesElsewhere(situation)
+}
+
+/** Returns whether the clerk has made or published codes that a newer list of voters can still replace. */
+export function mayReplaceRoll(situation: Situation): boolean {
+  const { election, files } = situation
+  const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
+  if (!isOpen || !isRegistrar(situation) || logsIn(situation)) return false
+  return files.roll !== undefined || hasCodesElsewhere(situation)
+}
+
 const voters: Rule = (situation) => {
   const { election, files } = situation
   if (!isRegistrar(situation)) return undefined

@@ -3,20 +3,23 @@
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createDirectory } from '../../node/file-system.ts'
-import { ROLL_BYTES_MAX } from '../../office/limits.ts'
+import type { Desk } from '../../office/desk.ts'
+import { CREDENTIALS_BYTES_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
 import { html } from '../../office/report/html.ts'
 import { generateCredentials } from '../../office/voters/credentials.ts'
 import { publishRollFile } from '../../office/voters/roll.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
+import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, form, hidden, passphraseField } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
-import { tasksOf } from '../tasks/index.ts'
+import { mayMakeCodes, type Situation, tasksOf } from '../tasks/index.ts'
+import { filesHtml } from './files.ts'
 
 export const codesPage: Page = {
   path: 'codes',
@@ -24,22 +27,28 @@ export const codesPage: Page = {
   take,
 }
 
-/** The public list of codes, for the other registrars. */
+/** The files for the other registrars: the public list of codes, or with `register` the names beside them. */
 export const rollPage: Page = {
   path: 'roll',
   show: async (visit) => {
     const election = await visitElection(visit, visit.query.election ?? '')
     const roll = await election?.folder.roll()
     if (election === undefined || roll === undefined) return unknownElection(visit)
-    const content = await visit.folder.read(
-      ROLL_BYTES_MAX,
-      'elections',
-      election.uuid,
-      'credentials',
-      'roll.json',
-    )
-    return { content, type: 'application/json', saveAs: 'roll.json' }
+    const read = (bytesMax: number, name: string): Promise<Uint8Array> =>
+      visit.folder.read(bytesMax, 'elections', election.uuid, 'credentials', name)
+    if (visit.query.register === undefined)
+      return {
+        content: await read(ROLL_BYTES_MAX, 'roll.json'),
+        type: 'application/json',
+        saveAs: 'roll.json',
+      }
+    const content = await read(CREDENTIALS_BYTES_MAX, 'register.csv')
+    return { content, type: 'text/csv; charset=utf-8', saveAs: 'register.csv' }
   },
+}
+
+function isToDo(situation: Situation): boolean {
+  return tasksOf(situation).find(({ id }) => id === 'codes')?.state === 'todo' || mayMakeCodes(situation)
 }
 
 function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Screen {
@@ -49,16 +58,12 @@ function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}
   const task = tasksOf(situation).find(({ id }) => id === 'codes')
   const back = [linkTo('election', { election: uuid }), texts.draft.toTasks] as const
   const report = workReport(visit, linkTo('codes', { election: uuid }))
-  if (task?.state !== 'todo')
+  if (!isToDo(situation))
     return {
       title: t.title,
       back,
       body: html`${report}<p class="panel">${task?.state === 'awaited' ? t.ofOthers : task?.obstacle === undefined ? t.done : texts.elections.obstacles[task.obstacle]}</p>
-${
-  situation.files.roll === undefined
-    ? undefined
-    : html`<p>${t.forOthers}</p><p><a class="button secondary" href="${linkTo('roll', { election: uuid })}">${t.saveRoll}</a></p>`
-}<p><a class="button" href="${back[0]}">${texts.continue}</a></p>`,
+${situation.files.roll === undefined ? undefined : filesHtml(texts, uuid)}<p><a class="button" href="${back[0]}">${texts.continue}</a></p>`,
     }
   const count = journal.voters?.voters ?? 0
   return {
@@ -80,16 +85,18 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   town?.forget(sent.text('election'))
   const election = await visitElection(visit, sent.text('election'))
   if (election === undefined) return unknownElection(visit)
-  const { uuid, situation } = election
+  const { uuid, folder, journal, situation } = election
   const place = linkTo('codes', { election: uuid })
-  if (tasksOf(situation).find(({ id }) => id === 'codes')?.state !== 'todo') return { goTo: place }
+  if (!isToDo(situation)) return { goTo: place }
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
     return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
   await work.begin(
     place,
     async (person) => {
-      const roll = await makeCodes(visit, election, person)
+      const roll =
+        (await folder.roll()) ??
+        (await writeCodes(visit, folder, journal.voters!, folder.credentials, person))
       const options = { ...town!.options, key: keyPath(desk, 'registrar'), timeout: FINALITY_TIMEOUT_S }
       try {
         await publishRollFile(uuid, roll, options, person)
@@ -102,27 +109,26 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   return { goTo: place }
 }
 
-/** Makes the codes, unless an earlier run has made them. They get their place together, so that there is never a part of them. */
-async function makeCodes(
+/** Makes the codes in a new directory, and returns the path of their roll. The directory appears only when it is complete. */
+export async function writeCodes(
   { folder: desk }: Visit,
-  { uuid, folder, journal }: ElectionVisit,
-  person: Parameters<typeof generateCredentials>[1],
+  { uuid, path }: ElectionFolder,
+  { file, options }: StoredList,
+  directory: string,
+  person: Desk,
 ): Promise<string> {
-  const made = await folder.roll()
-  if (made !== undefined) return made
   const { page } = await desk.settings.read()
-  const { file, options } = journal.voters!
-  for (const name of await readdir(folder.path))
-    if (name.startsWith('credentials.new-')) await rm(join(folder.path, name), { recursive: true })
-  await createDirectory(folder.credentials, 'file-exists', (out) =>
+  for (const name of await readdir(path))
+    if (name.startsWith('credentials.new-')) await rm(join(path, name), { recursive: true })
+  await createDirectory(directory, 'file-exists', (out) =>
     generateCredentials(
       {
         ...options,
-        ...{ voters: join(folder.path, file), election: uuid, out, listOnly: true },
+        ...{ voters: join(path, file), election: uuid, out, listOnly: true },
         ...(page.length > 0 && { page: page.slice(0, 1) }),
       },
       { ...person, warn: () => {} },
     ),
   )
-  return (await folder.roll())!
+  return join(directory, 'roll.json')
 }

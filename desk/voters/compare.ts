@@ -1,19 +1,26 @@
-/** A second registrar compares the published list with an own list of voters, and signs it. */
+/** A second registrar compares the people on a published roll with its own list of voters, keeps the register, and signs. */
 
+import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { equalBytes } from '../../base/index.ts'
+import type { Desk } from '../../office/desk.ts'
+import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
-import { html } from '../../office/report/html.ts'
+import { foreign, type Html, html } from '../../office/report/html.ts'
+import { PeopleDiffer } from '../../office/voters/compare.ts'
+import { mayFixRegister } from '../../office/voters/fixed-registers.ts'
 import { checkRoll, signRollFile } from '../../office/voters/roll.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, field, fileForm, hidden, passphraseField } from '../frame/parts.ts'
+import { actions, button, facts, field, fileForm, hidden, passphraseField } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
-import { foreignRoll, tasksOf } from '../tasks/index.ts'
+import { foreignRoll, mayMakeCodes, tasksOf } from '../tasks/index.ts'
+import { keepRegister, keptRegister } from './kept-register.ts'
 
 export const comparePage: Page = {
   path: 'compare',
@@ -21,66 +28,99 @@ export const comparePage: Page = {
   take,
 }
 
-function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Screen {
+/** Maximum number of names that the page shows of each kind of difference. */
+const NAMES_SHOWN = 20
+
+/** Returns what this registrar can do: sign, only keep the register of a roll that is accepted already, or nothing. */
+export async function comparingOf(election: ElectionVisit): Promise<'sign' | 'keep' | undefined> {
+  const { situation } = election
+  const task = tasksOf(situation).find(({ id }) => id === 'compare')
+  if (task?.state === 'todo') return 'sign'
+  const record = situation.election?.record
+  if (task === undefined || record?.roll === undefined || !mayFixRegister(record)) return undefined
+  return (await keptRegister(election)) === undefined ? 'keep' : undefined
+}
+
+async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
   const { texts } = visit
   const { uuid, situation, journal } = election
   const t = texts.compare
   const roll = foreignRoll(situation)
-  const isOpen = tasksOf(situation).find(({ id }) => id === 'compare')?.state === 'todo'
+  const comparing = await comparingOf(election)
   const common = {
     title: t.title,
     back: [linkTo('election', { election: uuid }), texts.draft.toTasks] as const,
     mistakes,
   }
-  if (roll === undefined || !isOpen)
+  if (roll === undefined || comparing === undefined) {
+    const isSigned = roll?.signers.some((one) => equalBytes(one, situation.registrar!)) === true
     return {
       ...common,
-      body: html`<p class="panel">${t.done}</p><p><a class="button" href="${common.back[0]}">${texts.continue}</a></p>`,
+      body: html`<p class="panel">${isSigned ? t.done : t.notNeeded}</p><p><a class="button" href="${common.back[0]}">${texts.continue}</a></p>`,
     }
+  }
   const voters = linkTo('voters', { election: uuid })
   if (journal.voters === undefined)
     return {
       ...common,
       body: html`<p>${t.listFirst}</p><p><a class="button" href="${voters}">${texts.elections.tasks.voters}</a></p>`,
     }
+  const publisher = situation.nameOf(roll.publisher)
+  const place = linkTo('compare', { election: uuid })
   return {
     ...common,
-    body: html`${workReport(visit, linkTo('compare', { election: uuid }))}
-<p>${t.story(situation.nameOf(roll.publisher), journal.voters.voters)}</p>
-${situation.files.roll === undefined ? undefined : html`<p class="panel">${t.twoLists(situation.nameOf(roll.publisher))}</p>`}
+    body: html`${workReport(visit, place)}${differencesHtml(visit, place)}
+<p>${comparing === 'sign' ? t.story(publisher, journal.voters.voters) : t.keepStory}</p>
+${situation.files.roll === undefined || comparing === 'keep' ? undefined : html`<p class="panel">${t.twoLists(publisher)}</p>`}
+<h2>${t.limits}</h2><p>${t.limitsStory(publisher)}</p><ul>${t.limitsList.map((one) => html`<li>${one}</li>`)}</ul>
 ${fileForm(
   'compare',
   html`${hidden('election', uuid)}${field({ name: 'roll', label: t.file, hint: t.fileHint, type: 'file' }, mistakes)}
+${field({ name: 'register', label: t.register, hint: t.registerHint, type: 'file' }, mistakes)}
 ${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(t.sign))}`,
-)}`,
+${actions(button(comparing === 'sign' ? t.sign : t.keep))}`,
+)}
+${mayMakeCodes(situation) ? html`<p><a href="${linkTo('codes', { election: uuid })}">${t.ownCodes}</a></p>` : undefined}`,
   }
+}
+
+/** Names the people in whom the lists differed at the last comparison. */
+function differencesHtml({ texts, work }: Visit, place: string): Html | undefined {
+  const error = work.at(place)?.error
+  if (!(error instanceof PeopleDiffer)) return undefined
+  const { strangers, missing, reweighted } = error.differences
+  const kinds = [
+    [texts.compare.strangers, strangers],
+    [texts.compare.missing, missing],
+    [texts.voters.changed, reweighted],
+  ] as const
+  const some = (names: readonly string[]): Html =>
+    html`${names.length}${names.slice(0, NAMES_SHOWN).map((name) => html`<br>${foreign(name)}`)}${names.length > NAMES_SHOWN ? html`<br>…` : undefined}`
+  return facts(kinds.filter(([, names]) => names.length > 0).map(([kind, names]) => [kind, some(names)]))
 }
 
 async function take(visit: Visit, sent: Form): Promise<Answer> {
   const { texts, folder: desk, town, work } = visit
   const election = await visitElection(visit, sent.text('election'))
   if (election === undefined) return unknownElection(visit)
-  const { uuid, folder, journal, situation } = election
+  const { uuid, journal } = election
   const place = linkTo('compare', { election: uuid })
-  const { voters } = journal
-  const isOpen = tasksOf(situation).find(({ id }) => id === 'compare')?.state === 'todo'
-  if (!isOpen || voters === undefined) return { goTo: place }
-  const file = await sent.file('roll')
-  if (file === undefined) return screenOf(visit, election, { roll: texts.compare.noFile })
+  const comparing = await comparingOf(election)
+  if (comparing === undefined || journal.voters === undefined) return { goTo: place }
+  const roll = await sent.file('roll')
+  if (roll === undefined) return screenOf(visit, election, { roll: texts.compare.noFile })
+  const register = await sent.file('register')
+  if (register === undefined) return screenOf(visit, election, { register: texts.compare.noRegister })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
     return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
-  const path = join(folder.path, 'roll-of-others.json')
-  await replaceFile(path, file.bytes)
   await work.begin(
     place,
     async (person) => {
-      const list = { ...voters.options, voters: join(folder.path, voters.file), election: uuid }
-      await checkRoll(path, { ...town!.options, ...list }, person)
+      const path = await compareAndKeep(visit, election, roll.bytes, register.bytes, person)
       const options = { ...town!.options, key: keyPath(desk, 'registrar'), timeout: FINALITY_TIMEOUT_S }
       try {
-        await signRollFile(uuid, path, options, person)
+        if (comparing === 'sign') await signRollFile(uuid, path, options, person)
       } finally {
         town!.forget(uuid)
       }
@@ -88,4 +128,36 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     passphrase,
   )
   return { goTo: place }
+}
+
+/** Compares the files of the other registrar, and keeps them only if they agree. Returns the path of the roll. */
+async function compareAndKeep(
+  { town }: Visit,
+  { uuid, folder, journal }: ElectionVisit,
+  rollBytes: Uint8Array,
+  registerBytes: Uint8Array,
+  person: Desk,
+): Promise<string> {
+  const { file, options } = journal.voters!
+  const offeredRoll = join(folder.path, 'register-offered.json')
+  const offeredRegister = join(folder.path, 'register-offered.csv')
+  const path = join(folder.path, 'roll-of-others.json')
+  try {
+    await replaceFile(offeredRoll, rollBytes)
+    await replaceFile(offeredRegister, registerBytes, 0o600)
+    const list = { ...options, voters: join(folder.path, file), register: [offeredRegister], election: uuid }
+    const { roll, standing, people } = await checkRoll(offeredRoll, { ...town!.options, ...list }, person)
+    if (standing?.isPublished !== true)
+      throw new OfficeError('roll-unknown', `this roll is not published for election ${uuid}`)
+    await keepRegister(folder, roll.hash, people)
+    await rename(offeredRoll, path)
+    return path
+  } catch (error) {
+    // Elsewhere this code means that a file of the desk itself is damaged.
+    if (error instanceof OfficeError && error.code === 'register-invalid')
+      throw new OfficeError('register-unfit', error.message, error)
+    throw error
+  } finally {
+    for (const offered of [offeredRoll, offeredRegister]) await rm(offered, { force: true })
+  }
 }

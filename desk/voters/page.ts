@@ -5,6 +5,7 @@ import { exchangeIn } from '../../election/any/index.ts'
 import { weightsWithoutExchange } from '../../office/exchange/weights.ts'
 import { optionOf } from '../../office/reading/unclear.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
+import { mayFixRegister } from '../../office/voters/fixed-registers.ts'
 import type { VoterList } from '../../office/voters/voter-list.ts'
 import { weightReport, weightWarning } from '../../office/voters/weight-report.ts'
 import { shown } from '../elections/shown.ts'
@@ -12,11 +13,15 @@ import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
 import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, facts, field, fileForm, form, hidden } from '../frame/parts.ts'
+import { actions, button, facts, field, fileForm, form, hidden, passphraseField } from '../frame/parts.ts'
+import { workReport } from '../frame/working.ts'
+import { isPassphrase } from '../keys/offices.ts'
 import { namesText } from '../names.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { mayReplaceRoll, type Situation } from '../tasks/index.ts'
 import { optionsForm, optionsFrom } from './choices.ts'
 import { differencesOf, type ListView, storeList, viewList } from './list.ts'
+import { replaceRoll } from './replace.ts'
 
 export const votersPage: Page = {
   path: 'voters',
@@ -30,27 +35,29 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const t = texts.voters
   const back = [linkTo('election', { election: uuid }), texts.draft.toTasks] as const
   const { offered, voters } = journal
-  if (offered !== undefined) {
+  const report = workReport(visit, linkTo('voters', { election: uuid }))
+  if (offered !== undefined && !isFixed(election.situation)) {
     const view = await viewList(folder, offered)
     const earlier = voters && (await viewList(folder, voters)).list
     return {
       title: t.isRight,
       back,
       mistakes,
-      body: html`${view.list.ok ? understood(visit, election, view.list.value, earlier?.ok ? earlier.value : undefined) : refused(visit, view)}
+      body: html`${report}${view.list.ok ? understood(visit, election, view.list.value, mistakes, earlier?.ok ? earlier.value : undefined) : refused(visit, view)}
 ${optionsForm(texts, uuid, view, offered.options, !view.list.ok)}
 ${form('voters', html`${hidden('election', uuid)}${button(t.other, 'discard', 'plain')}`)}`,
     }
   }
   if (voters === undefined) return { title: t.title, back, mistakes, body: bringing(visit, uuid, mistakes) }
   const { list } = await viewList(folder, voters)
-  const areMade =
-    election.situation.files.roll !== undefined || election.reading.value?.record.roll !== undefined
+  // A registrar without codes can still correct its own list, to compare the register of an accepted roll.
+  const record = election.reading.value?.record
+  const areMade = isFixed(election.situation) || (record?.roll !== undefined && !mayFixRegister(record))
   return {
     title: t.title,
     back,
     mistakes,
-    body: html`<p class="lead">${t.taken(voters.voters)}</p>${list.ok ? firstRows(visit, list.value) : undefined}
+    body: html`${report}<p class="lead">${t.taken(voters.voters)}</p>${list.ok ? firstRows(visit, list.value) : undefined}
 ${
   areMade
     ? html`<p class="panel">${t.isFixed}</p>`
@@ -58,6 +65,11 @@ ${
 <details><summary>${t.replace}</summary>${bringing(visit, uuid, mistakes)}</details>`
 }`,
   }
+}
+
+/** Whether the voters have codes from this desk that cannot be replaced. */
+function isFixed(situation: Situation): boolean {
+  return situation.files.roll !== undefined && !mayReplaceRoll(situation)
 }
 
 function bringing({ texts }: Visit, uuid: string, mistakes: Mistakes): Html {
@@ -88,7 +100,13 @@ export function refused({ texts }: Visit, { list }: ListView): Html {
 const ROWS_SHOWN = 6
 const NAMES_SHOWN = 8
 
-function understood(visit: Visit, election: ElectionVisit, list: VoterList, earlier?: VoterList): Html {
+function understood(
+  visit: Visit,
+  election: ElectionVisit,
+  list: VoterList,
+  mistakes: Mistakes,
+  earlier?: VoterList,
+): Html {
   const { texts } = visit
   const t = texts.voters
   const { voters, leftOut, layout, isWeighted } = list
@@ -130,8 +148,15 @@ ${warning === undefined ? undefined : html`<p class="panel" lang="en">${warning}
 ${left.length === 0 ? undefined : html`<p class="panel">${texts.enrolment.noExchange(left.join(', '))}</p>`}
 ${form(
   'voters',
-  html`${hidden('election', election.uuid)}${hidden('seen', versionOf(election.journal.offered))}${actions(button(t.take(voters.length), 'take'))}`,
+  html`${hidden('election', election.uuid)}${hidden('seen', versionOf(election.journal.offered))}${taking(visit, election, voters.length, mistakes)}`,
 )}`
+}
+
+/** The button that takes the list. If the list replaces a roll, it needs the registrar's key. */
+function taking({ texts }: Visit, { situation }: ElectionVisit, count: number, mistakes: Mistakes): Html {
+  if (!mayReplaceRoll(situation)) return actions(button(texts.voters.take(count), 'take'))
+  return html`<p class="panel">${texts.codes.replaces}</p>${passphraseField(texts, 'registrar', mistakes)}
+${actions(button(texts.codes.make(count), 'take'))}`
 }
 
 /** The first and the last voters, in the columns that the desk has understood. */
@@ -162,7 +187,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (election === undefined) return unknownElection(visit)
   const { uuid, folder, journal, situation } = election
   const address = linkTo('voters', { election: uuid })
-  if (situation.files.roll !== undefined) return { goTo: address }
+  if (isFixed(situation) || visit.work.at(address)?.state === 'running') return { goTo: address }
   const offer = (offered: typeof journal.offered): Promise<unknown> =>
     folder.journal.change((before) => ({ ...before, offered }))
   switch (sent.text('does')) {
@@ -182,19 +207,27 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
       await offer(undefined)
       break
     case 'take':
-      return taken(election, sent.text('seen'))
+      return taken(visit, election, sent)
   }
   return { goTo: address }
 }
 
 /** Takes over the list that the clerk has seen. If another window has changed it meanwhile, the clerk sees it again. */
-async function taken({ uuid, folder, journal }: ElectionVisit, seen: string): Promise<Answer> {
+async function taken(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
+  const { uuid, folder, journal, situation } = election
   const { offered } = journal
   const goTo = linkTo('voters', { election: uuid })
-  if (offered === undefined || versionOf(offered) !== seen) return { goTo }
+  if (offered === undefined || versionOf(offered) !== sent.text('seen')) return { goTo }
   const { list } = await viewList(folder, offered)
   if (!list.ok) return { goTo }
   const voters = { ...offered, voters: list.value.voters.length }
-  await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
+  if (!mayReplaceRoll(situation)) {
+    await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
+    return { goTo }
+  }
+  const passphrase = sent.exact('passphrase')
+  if (!(await isPassphrase(visit.folder, 'registrar', passphrase)))
+    return screenOf(visit, election, { passphrase: visit.texts.errors['passphrase-wrong']! })
+  await visit.work.begin(goTo, (person) => replaceRoll(visit, election, voters, person), passphrase)
   return { goTo }
 }

@@ -6,7 +6,9 @@ import { fromHex, toHex } from '../../base/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError } from '../error.ts'
 import { PAPER_FAULTS_MAX } from '../limits.ts'
-import { Directory } from './directory.ts'
+import { labelOf } from './compare.ts'
+import { Directory, type Person } from './directory.ts'
+import { nameKey } from './names.ts'
 import { readPaperCode } from './paper-codes.ts'
 import { CREDENTIAL_BYTES, type Registered, readRegister } from './register.ts'
 import type { VoterOptions } from './voter-list.ts'
@@ -20,6 +22,10 @@ export interface PaperVoter {
   readonly credential: Uint8Array
   /** Those in other registers: a voter has a ticket for each exchange, also for one in reserve. Absent if there are none. */
   readonly others?: readonly Uint8Array[]
+  /** How the register calls the voter, if the file does not have this name. */
+  readonly registered?: string
+  /** Whether the file has only a public credential, and no register says whose it is. */
+  readonly isNameless?: boolean
 }
 
 /** Options for a list of voters on paper. */
@@ -37,7 +43,9 @@ export async function readPaperVoters(
   desk: Pick<Desk, 'confirms'>,
 ): Promise<readonly PaperVoter[]> {
   const list = await votersIn(file, options, desk)
-  const register = await readRegisters(uuid, registers)
+  const people = await readRegisters(uuid, registers)
+  const register = new Directory(people)
+  const holderOf = holdersAmong(people)
   const faults: string[] = []
   const voters = new Map<string, PaperVoter>()
   const codeFaults: string[] = []
@@ -48,13 +56,10 @@ export async function readPaperVoters(
       else voters.set(toHex(code.credential), { name: toHex(code.credential), credential: code.credential })
       continue
     }
-    const found = register.find(voter)
-    const credential =
-      fromHex(voter.name, CREDENTIAL_BYTES) ?? (found === 'several' ? undefined : found?.credentialOf())
-    const why = found === 'several' ? ' (several voters have this name; add their numbers)' : ''
-    const others = typeof found === 'object' ? found.others.map((other) => other.credentialOf()) : []
-    if (credential === undefined) faults.push(`line ${list.lines[i]}: "${voter.name}"${why}`)
-    else voters.set(toHex(credential), { name: voter.name, credential, ...(others.length > 0 && { others }) })
+    const bare = fromHex(voter.name, CREDENTIAL_BYTES)
+    const found = bare === undefined ? personIn(register, voter) : byCredential(bare, holderOf(bare))
+    if (typeof found === 'string') faults.push(`line ${list.lines[i]}: "${voter.name}"${found}`)
+    else voters.set(toHex(found.credential), found)
   }
   if (codeFaults.length > 0)
     throw new OfficeError('paper-code-invalid', `${file}: ${listed(codeFaults)}; nobody was struck off`)
@@ -65,6 +70,41 @@ export async function readPaperVoters(
       ? `${file} has names of voters; also give the register that says who has which credential, with --register FILE`
       : `${file}: no register has a credential for ${listed(faults)}; nobody was struck off`,
   )
+}
+
+/** Finds the voter that a line names, or returns the reason to add to the fault. */
+function personIn(register: Directory<Found>, line: Person): PaperVoter | string {
+  const found = register.find(line)
+  if (found === undefined) return ''
+  if (found === 'several') return ' (several voters have this name; add their numbers)'
+  const isNamed = nameKey(found.name) === nameKey(line.name)
+  const named = register.find({ name: line.name })
+  // People check the names of a list, so a number must not choose another voter.
+  if (!isNamed && named !== undefined && named !== found)
+    return ` (the number or address on this line belongs to "${found.name}")`
+  const others = found.others.map((other) => other.credentialOf())
+  return {
+    name: line.name,
+    credential: found.credentialOf(),
+    ...(others.length > 0 && { others }),
+    ...(!isNamed && { registered: labelOf(found) }),
+  }
+}
+
+function byCredential(credential: Uint8Array, holder: Person | undefined): PaperVoter {
+  const name = toHex(credential)
+  return holder ? { name, credential, registered: labelOf(holder) } : { name, credential, isNameless: true }
+}
+
+/** Returns a function that finds the holder of a credential. The table is made at the first call, because that can be slow. */
+function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Person | undefined {
+  let holders: ReadonlyMap<string, Person> | undefined
+  return (credential) => {
+    holders ??= new Map(
+      people.flatMap((person) => [person, ...person.others]).map((one) => [toHex(one.credentialOf()), one]),
+    )
+    return holders.get(toHex(credential))
+  }
 }
 
 function listed(faults: readonly string[]): string {
@@ -79,7 +119,7 @@ interface Found extends Registered {
 }
 
 /** Reads all registers. People of one name are one person if they have the same number or address, but not within a register. */
-async function readRegisters(uuid: string, files: readonly string[]): Promise<Directory<Found>> {
+async function readRegisters(uuid: string, files: readonly string[]): Promise<readonly Found[]> {
   const people: Found[] = []
   const known = new Map<string, Found>()
   for (const file of files) {
@@ -92,7 +132,7 @@ async function readRegisters(uuid: string, files: readonly string[]): Promise<Di
     for (const person of own)
       if (hasMark(person) && !known.has(keyOf(person))) known.set(keyOf(person), person)
   }
-  return new Directory(people)
+  return people
 }
 
 function hasMark({ id = '', email = '' }: Registered): boolean {

@@ -20,8 +20,8 @@ import { namesOf } from '../names.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../network.ts'
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
 import { lookUntil, send } from '../transact.ts'
-import type { VoterOptions } from './voter-list.ts'
-import { votersIn } from './voters-in.ts'
+import { fingerprintOf, fixRegisters, mayFixRegister } from './fixed-registers.ts'
+import { type Comparison, compareWithList, type ListOptions } from './roll-list.ts'
 import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
 
 /** A roll file that was read and checked. */
@@ -39,10 +39,13 @@ export interface SignedRoll {
   readonly signatures: number
   readonly registrarThreshold: number
   readonly weights?: WeightReport
+  readonly compared: Comparison['compared']
+  /** Whether it was compared with the exchanges of the election, and follows from them. */
+  readonly isExchanged: boolean
 }
 
 /** Options of {@link publishRollFile} and {@link signRollFile}. */
-export interface SigningOptions extends OfficeOptions {
+export interface SigningOptions extends OfficeOptions, ListOptions {
   /** Signs any roll, even if it does not follow from the exchanges of the election. */
   readonly despiteExchange?: boolean
   /** Goes on without the voters of exchanges that were abandoned, together with their reserve. */
@@ -91,7 +94,8 @@ export async function publishRollFile(
         'roll-exists',
         `election ${uuid} already has an accepted roll of ${record.roll.voters} voters, which nobody can change`,
       )
-    await requireRight(connection, uuid, { ...roll, file }, options, desk)
+    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, options, desk)
+    const compared = await compareAndFix(record, { ...roll, file }, registrar, options, desk)
     // An exchange has no votes that its result could reveal.
     const isExchange = exchangeIn(record.draft.questions) !== undefined
     const weights = warnOfWeights(roll.entries, isExchange ? { warn: () => {} } : desk)
@@ -99,6 +103,8 @@ export async function publishRollFile(
     return {
       ...signedRoll(roll, await signRoll(connection, uuid, roll, registrar, options.timeout)),
       weights,
+      compared,
+      isExchanged,
     }
   })
 }
@@ -126,26 +132,46 @@ export async function signRollFile(
         'roll-unknown',
         `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; publish it with psephos roll publish ${uuid} ${file}`,
       )
-    await requireRight(connection, uuid, { ...roll, file }, options, desk)
-    return signedRoll(roll, await signRoll(connection, uuid, roll, registrar, options.timeout))
+    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, options, desk)
+    const compared = await compareAndFix(record, { ...roll, file }, registrar, options, desk)
+    const signed = await signRoll(connection, uuid, roll, registrar, options.timeout)
+    return { ...signedRoll(roll, signed), compared, isExchanged }
   })
 }
 
-/** Compares a roll with the exchanges of its election before a registrar signs it. */
+/** Compares a roll with the exchanges of its election before a registrar signs it. Returns whether it did. */
 async function requireRight(
   { client }: Connection,
   uuid: string,
   roll: RollFile & { readonly file: string },
   options: SigningOptions,
   desk: Desk,
-): Promise<void> {
-  if (options.despiteExchange === true)
-    return desk.warn('this roll is not compared with the exchanges of the election, as you asked')
-  if (await requireExchanged(client, uuid, roll, options, desk))
-    desk.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
+): Promise<boolean> {
+  if (options.despiteExchange === true) {
+    desk.warn('this roll is not compared with the exchanges of the election, as you asked')
+    return false
+  }
+  const isExchanged = await requireExchanged(client, uuid, roll, options, desk)
+  if (isExchanged) desk.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
+  return isExchanged
 }
 
-function signedRoll(roll: RollFile, record: ElectionRecord): SignedRoll {
+/** Compares a roll with the registrar's own list, and notes its registers for later strikes. */
+async function compareAndFix(
+  record: ElectionRecord,
+  roll: RollFile & { readonly file: string },
+  registrar: Pen,
+  options: SigningOptions,
+  desk: Desk,
+): Promise<Comparison['compared']> {
+  const { compared, registers } = await compareWithList(roll, record, options, desk)
+  const fingerprints = registers.map((register) => fingerprintOf(register, registrar))
+  if (fingerprints.length > 0 && mayFixRegister(record))
+    await fixRegisters(options.key, record.draft.uuid, roll.hash, fingerprints)
+  return compared
+}
+
+function signedRoll(roll: RollFile, record: ElectionRecord): Omit<SignedRoll, 'compared' | 'isExchanged'> {
   const { accepted = false, signers = [] } = standingOf(record, roll) ?? {}
   const { registrarThreshold } = record.draft
   return { roll, accepted, signatures: signers.length, registrarThreshold }
@@ -234,9 +260,7 @@ function receivedOf(record: ElectionRecord, roll: RollFile, registrar: Uint8Arra
   return own?.received ?? 0
 }
 
-export interface RollCheckOptions extends NetworkOptions, VoterOptions {
-  /** The list of voters to compare the roll with. */
-  readonly voters?: string
+export interface RollCheckOptions extends NetworkOptions, ListOptions {
   /** The election on the chain to compare the roll with. */
   readonly election?: string
   /** See {@link SigningOptions}. */
@@ -244,7 +268,7 @@ export interface RollCheckOptions extends NetworkOptions, VoterOptions {
 }
 
 /** A sound roll, and how it stands on the chain if an election was named. */
-export interface CheckedRoll {
+export interface CheckedRoll extends Comparison {
   readonly roll: RollFile
   readonly weights: WeightReport
   /** Whether it was compared with the exchanges of the election, and follows from them. */
@@ -260,12 +284,12 @@ export interface CheckedRoll {
 
 /** Makes the checks that a registrar makes before signing: of the file itself, against the list of voters, and against the chain. */
 export async function checkRoll(file: string, options: RollCheckOptions, desk: Desk): Promise<CheckedRoll> {
-  const { voters, election: uuid } = options
+  const { election: uuid } = options
   const roll = await readRoll(file)
-  if (voters !== undefined)
-    compareWithVoters(file, roll, voters, (await votersIn(voters, options, desk)).voters)
   const weights = warnOfWeights(roll.entries, desk)
-  if (uuid === undefined) return { roll, weights }
+  const compare = (record?: ElectionRecord): Promise<Comparison> =>
+    compareWithList({ ...roll, file }, record, options, desk)
+  if (uuid === undefined) return { roll, weights, ...(await compare()) }
   return withNetwork(options, desk, async ({ client }) => {
     const { record } = orFail(await client.election(uuid))
     const genesis = orFail(await client.genesis())
@@ -275,32 +299,13 @@ export async function checkRoll(file: string, options: RollCheckOptions, desk: D
         'roll-differs',
         `election ${uuid} has accepted another roll, of ${record.roll.voters} voters, with hash ${toHex(record.roll.hash)}`,
       )
+    const comparison = await compare(record)
     const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, options, desk)
     const isPublished = standing !== undefined
     const accepted = standing?.accepted === true
     const signers = namesOf(genesis, 'registrar', standing?.signers ?? [])
     const { registrarThreshold } = record.draft
-    return { roll, weights, isExchanged, standing: { isPublished, accepted, signers, registrarThreshold } }
+    const stands = { isPublished, accepted, signers, registrarThreshold }
+    return { roll, weights, ...comparison, isExchanged, standing: stands }
   })
-}
-
-/** A roll has no names, so only the number of voters of each weight can be compared. */
-function compareWithVoters(
-  file: string,
-  { entries }: RollFile,
-  path: string,
-  voters: readonly { readonly weight: bigint }[],
-): void {
-  const counts = new Map<bigint, number>()
-  for (const { weight } of voters) counts.set(weight, (counts.get(weight) ?? 0) + 1)
-  for (const { weight } of entries) counts.set(weight, (counts.get(weight) ?? 0) - 1)
-  const odd = [...counts].find(([, difference]) => difference !== 0)
-  if (odd === undefined) return
-  const [weight, difference] = odd
-  throw new OfficeError(
-    'roll-differs',
-    entries.length !== voters.length
-      ? `${file} has ${entries.length} voters and ${path} has ${voters.length}`
-      : `${file} has ${Math.abs(difference)} ${difference > 0 ? 'fewer' : 'more'} voters of weight ${weight} than ${path}`,
-  )
 }

@@ -6,6 +6,7 @@
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import type { CertifiedElection } from '../../client/index.ts'
+import { isNumbers } from '../../election/index.ts'
 import {
   type ElectionRecord,
   MIN_BATCH_TICKETS,
@@ -18,11 +19,15 @@ import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
 import { send } from '../transact.ts'
+import { fingerprintOf, fixedRegisters } from './fixed-registers.ts'
 import { type PaperVoter, readPaperVoters } from './paper-voters.ts'
+import { readRegister } from './register.ts'
 import type { VoterOptions } from './voter-list.ts'
 
 export interface StrikeOptions extends OfficeOptions, VoterOptions {
   readonly register?: readonly string[]
+  /** Uses a register that is not the one with which this registrar signed the roll. */
+  readonly despiteRegister?: boolean
 }
 
 /** The lists that had new voters, and the election after them. */
@@ -56,22 +61,66 @@ export function strikePaperVoters(
   uuid: string,
   voters: readonly PaperVoter[],
   source: string,
-  options: OfficeOptions,
+  options: StrikeOptions,
   desk: Desk,
 ): Promise<Strike> {
   return withOffice('registrar', options, desk, async (connection, registrar) => {
     const before = orFail(await connection.client.election(uuid))
     requireOpen(before.record)
+    const doubts = await checkRegisters(connection, before, registrar, options)
     const named = await bothKinds(connection, before, voters, desk)
     const what = [
       `${voters.length} voters in ${source} will be struck off the election "${before.record.draft.name}".`,
+      ...namesText(voters),
+      ...doubts,
       ...ticketsText(named.tickets.length),
+      ...(before.record.draft.questions.some(isNumbers) ? [RANKINGS] : []),
       'After that, no electronic ballot from them counts. This cannot be undone.',
     ]
     if (!(await desk.agrees(what.join('\n')))) return { voters: voters.length }
     const struck = await strikeOff(connection, before.record, named, registrar, options.timeout, desk)
     return { voters: voters.length, struck }
   })
+}
+
+const RANKINGS =
+  'Rankings and grades on paper are not counted in: the result has only the electronic ones. You must count both together yourself (psephos count).'
+
+/** Fails if a register is not the one with which this registrar signed the roll. Returns what could not be checked. */
+async function checkRegisters(
+  { client }: Pick<Connection, 'client'>,
+  election: CertifiedElection,
+  registrar: Pen,
+  { key, register: files = [], despiteRegister = false }: StrikeOptions,
+): Promise<readonly string[]> {
+  if (files.length === 0) return []
+  const { record } = election
+  const exchanges = orFail(await client.exchanges(election)).map(({ read }) => read.record)
+  const fixed = await fixedRegisters(key, [record, ...exchanges])
+  if (fixed.size === 0 || despiteRegister)
+    return [
+      'NOT CHECKED: whether this is the register from the time when the roll was signed. Use only a register that you made, or have kept since then. With a newer one, its maker chooses whose ballots are taken out.',
+    ]
+  for (const file of files)
+    if (!fixed.has(fingerprintOf(await readRegister(record.draft.uuid, file), registrar)))
+      throw new OfficeError(
+        'register-differs',
+        `${file} is not the register that you compared when you signed the roll, so no voter was struck off. Give that register. If you know why this one differs, add --despite-register`,
+      )
+  return []
+}
+
+/** Names the voters whom the file does not call by their names. */
+function namesText(voters: readonly PaperVoter[]): readonly string[] {
+  const nameless = voters.filter(({ isNameless }) => isNameless).length
+  return [
+    ...voters.flatMap(({ name, registered }) => (registered ? [`  "${name}" is ${registered}`] : [])),
+    ...(nameless === 0
+      ? []
+      : [
+          `NOT CHECKED: whose ballots ${nameless} of them are. The file has only their credentials, and no register names them.`,
+        ]),
+  ]
 }
 
 /** The voters whose credentials are known, and those of whom the registrars only know the tickets. */

@@ -52,9 +52,10 @@ async function find(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name, exact: true }).press('Enter')
 }
 
-async function strike(page: Page): Promise<void> {
+async function strike(page: Page, hasRegister = true): Promise<void> {
   await page.getByRole('link', { name: 'Look at 2 voters once more' }).press('Enter')
   await sees(page, 'Nobody can undo this')
+  if (!hasRegister) await page.getByLabel('Yes, I rely on the other registrar').press('Space')
   await page.getByLabel('Passphrase of your key').fill(PASSPHRASE)
   await page.getByRole('button', { name: 'Strike off 2 voters' }).press('Enter')
   await sees(page, 'You have struck off 2 voters')
@@ -109,7 +110,7 @@ describe('two registrars while people vote', function () {
         await sees(second, '2 voters on paper must be struck off by you, too')
         await second.getByLabel('The file from the other registrar').setInputFiles(file)
         await second.getByRole('button', { name: 'Take over' }).press('Enter')
-        await strike(second)
+        await strike(second, false)
 
         const { paper, voted } = unwrap(await town.client.election(uuid)).record
         assert.deepEqual([paper?.struck, paper?.withdrawn, voted], [2, 1, 1])

@@ -158,7 +158,11 @@ export const STEPS: readonly Step[] = [
     name: "another registrar's list is signed",
     act: (browser, { foreign: election }) => {
       const roll = Buffer.from(publicCredentialsJson(aRoll(3), false))
-      return browser.send('compare', { election, roll, passphrase: PASSPHRASE })
+      const lines = aRoll(3).map(
+        ({ credential }, i) => `${['Ada', 'Ben', 'Cy'][i]},${Buffer.from(credential).toString('hex')}`,
+      )
+      const register = Buffer.from(['name,credential', ...lines].join('\n'))
+      return browser.send('compare', { election, roll, register, passphrase: PASSPHRASE })
     },
     page: ({ foreign }) => `compare?election=${foreign}`,
     check: async ({ chain, foreign }, { text }) => {

@@ -34,6 +34,10 @@ export const ERRORS: Texts['errors'] = {
     'In Ihrem Wählerverzeichnis fehlt eine Spalte, an der Personen erkannt werden, zum Beispiel die E-Mail-Adresse. Übernehmen Sie ein Verzeichnis, das sie hat.',
   'roll-differs':
     'Das veröffentlichte Verzeichnis stimmt nicht mit Ihrem überein: Die Zahl der Wähler oder ihrer Stimmen ist eine andere. Es wurde nichts unterschrieben. Rufen Sie die Registerstelle an, die es veröffentlicht hat.',
+  'people-differ':
+    'Das veröffentlichte Verzeichnis stimmt nicht mit Ihrem überein: Es enthält andere Personen oder andere Stimmenzahlen. Es wurde nichts unterschrieben. Rufen Sie die Registerstelle an, die es veröffentlicht hat.',
+  'register-unfit':
+    'Dieses Register gehört nicht zu diesem Verzeichnis von Zugangscodes. Es wurde nichts unterschrieben. Bitten Sie die andere Registerstelle noch einmal um beide Dateien.',
   'roll-unknown':
     'Diese Datei ist nicht das Verzeichnis, das veröffentlicht wurde. Es wurde nichts unterschrieben. Bitten Sie die andere Registerstelle noch einmal um die Datei.',
   'roll-invalid':

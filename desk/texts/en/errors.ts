@@ -31,6 +31,10 @@ export const ERRORS: Readonly<Record<string, string>> & { readonly unknown: stri
     'Your list of voters lacks a column with which people are found, such as the e-mail address. Bring a list that has it.',
   'roll-differs':
     'The published list does not agree with yours: it has another number of voters, or other numbers of votes. Nothing was signed. Call the registrar who has published it.',
+  'people-differ':
+    'The published list does not agree with yours: it has other people, or other numbers of votes. Nothing was signed. Call the registrar who has published it.',
+  'register-unfit':
+    'This register does not belong to this list of voting codes. Nothing was signed. Ask the other registrar for both files again.',
   'roll-unknown':
     'This file is not the list that was published. Nothing was signed. Ask the other registrar for the file again.',
   'roll-invalid': 'This file is no list of voting codes. Ask the other registrar for the file again.',

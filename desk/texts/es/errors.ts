@@ -33,6 +33,10 @@ export const ERRORS: Texts['errors'] = {
     'A su lista de votantes le falta una columna con la que se reconoce a las personas, por ejemplo la dirección de correo electrónico. Incorpore una lista que la tenga.',
   'roll-differs':
     'La lista publicada no coincide con la suya: tiene otro número de votantes u otros números de votos. No se ha firmado nada. Llame al responsable de la lista que la ha publicado.',
+  'people-differ':
+    'La lista publicada no coincide con la suya: tiene otras personas u otros números de votos. No se ha firmado nada. Llame al responsable de la lista que la ha publicado.',
+  'register-unfit':
+    'Este registro no corresponde a esta lista de códigos de votación. No se ha firmado nada. Pida de nuevo los dos archivos al otro responsable.',
   'roll-unknown':
     'Este archivo no es la lista que se publicó. No se ha firmado nada. Pida de nuevo el archivo al otro responsable de la lista.',
   'roll-invalid':

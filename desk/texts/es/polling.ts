@@ -152,6 +152,15 @@ export const PAPER: Texts['paper'] = {
     count === 1
       ? 'Queda 1 nombre de sus listas por aclarar. Puede hacerlo después y tachar entonces a ese votante.'
       : `Quedan ${count} nombres de sus listas por aclarar. Puede hacerlo después y tachar entonces a esos votantes.`,
+  rankings:
+    'Las ordenaciones y las valoraciones en papel no se cuentan. El resultado solo tiene las electrónicas, así que no puede decir quién ha ganado. Si tacha a votantes, tendrá que contar usted juntas las papeletas electrónicas y las de papel.',
+  unchecked: '(sin comprobar)',
+  uncheckedStory:
+    'El programa no puede comprobar los nombres señalados. Vienen del archivo de otro responsable, y los códigos que los acompañan podrían ser de otras personas. Las papeletas de esas personas no contarían.',
+  trustQuestion: '¿Quiere tachar a votantes sin comprobar?',
+  trust: 'Sí, confío en el otro responsable',
+  noTrust: 'No, quitarles la marca',
+  noAnswer: 'Elija sí o no.',
   forGood: 'Esto no se puede deshacer.',
   strike: (count) => `Tachar a ${voters(count)}`,
   changed: 'Entretanto la lista ha cambiado, quizá en otra ventana. Mírela de nuevo.',
@@ -171,6 +180,8 @@ export const PAPER: Texts['paper'] = {
   takeOverButton: 'Incorporar',
   noFile: 'Elija el archivo que le ha dado el otro responsable.',
   badFile: 'Este no es un archivo con votantes en papel. Pídalo de nuevo al otro responsable.',
+  contradicts: (names) =>
+    `Este archivo no coincide con el registro de este ordenador, por ejemplo aquí: ${names}. Podría quitar del recuento las papeletas de otras personas. No se ha marcado a ningún votante. Llame a los demás responsables.`,
   otherElection:
     'Los votantes de este archivo no están en la lista de esta votación. Pida el archivo correcto.',
 

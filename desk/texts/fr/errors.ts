@@ -32,6 +32,10 @@ export const ERRORS: Texts['errors'] = {
     'Il manque à votre liste des électeurs une colonne qui sert à reconnaître les personnes, par exemple l’adresse e-mail. Apportez une liste qui l’a.',
   'roll-differs':
     'La liste publiée ne correspond pas à la vôtre : elle a un autre nombre d’électeurs ou de voix. Rien n’a été signé. Appelez le responsable de la liste qui l’a publiée.',
+  'people-differ':
+    'La liste publiée ne correspond pas à la vôtre : elle contient d’autres personnes ou d’autres nombres de voix. Rien n’a été signé. Appelez le responsable de la liste qui l’a publiée.',
+  'register-unfit':
+    'Ce registre ne correspond pas à cette liste de codes de vote. Rien n’a été signé. Redemandez les deux fichiers à l’autre responsable.',
   'roll-unknown':
     'Ce fichier n’est pas la liste qui a été publiée. Rien n’a été signé. Redemandez le fichier à l’autre responsable de la liste.',
   'roll-invalid':

@@ -156,6 +156,15 @@ export const PAPER: Texts['paper'] = {
     'Comparez ces noms avec la liste du bureau de vote. Une personne rayée ne peut plus voter que sur papier. Son bulletin électronique ne compte pas, même s’il est déjà arrivé.',
   unclearLeft: (count) =>
     `Noms de vos listes qu’il faut encore trouver : ${count}. Vous pourrez le faire ensuite, et rayer alors ces électeurs.`,
+  rankings:
+    'Les classements et les mentions sur papier ne sont pas comptés. Le résultat ne contient que les bulletins électroniques et ne peut donc pas dire qui a gagné. Si vous rayez des électeurs, vous devrez compter vous-même ensemble les bulletins électroniques et les bulletins papier.',
+  unchecked: '(non vérifié)',
+  uncheckedStory:
+    'Le programme ne peut pas vérifier les noms signalés. Ils viennent du fichier d’un autre responsable, et les codes associés pourraient appartenir à d’autres personnes. Les bulletins de ces personnes ne compteraient alors pas.',
+  trustQuestion: 'Voulez-vous rayer des électeurs non vérifiés ?',
+  trust: 'Oui, je me fie à l’autre responsable',
+  noTrust: 'Non, les décocher',
+  noAnswer: 'Choisissez oui ou non.',
   forGood: 'Personne ne peut annuler cela.',
   strike: (count) => `Rayer ${voters(count)}`,
   changed: 'La liste a changé entre-temps, peut-être dans une autre fenêtre. Regardez-la à nouveau.',
@@ -175,6 +184,8 @@ export const PAPER: Texts['paper'] = {
   takeOverButton: 'Reprendre',
   noFile: 'Choisissez le fichier que l’autre responsable vous a donné.',
   badFile: 'Ce n’est pas un fichier d’électeurs sur papier. Redemandez-le à l’autre responsable.',
+  contradicts: (names) =>
+    `Ce fichier ne correspond pas au registre de cet ordinateur, par exemple ici : ${names}. Il pourrait retirer du décompte les bulletins d’autres personnes. Aucun électeur n’a été coché. Appelez les autres responsables.`,
   otherElection: 'Les électeurs de ce fichier ne sont pas sur la liste de ce vote. Demandez le bon fichier.',
 
   lateTitle: 'Le vote est terminé',

@@ -55,6 +55,9 @@ describe('a clerk at the desk', function () {
         const saving = clerk.page.waitForEvent('download')
         await clerk.click('Save the file for the other registrars')
         const roll = await (await saving).path()
+        const savingRegister = clerk.page.waitForEvent('download')
+        await clerk.click('Save the register')
+        const register = await (await savingRegister).path()
         await clerk.click('Continue')
         await clerk.sees(/Awaited by .*: registrar-2/)
 
@@ -65,6 +68,7 @@ describe('a clerk at the desk', function () {
         await bringVoters(registrar, list)
         await registrar.click('Next: Compare the list of voters, and sign it')
         await registrar.page.getByLabel('The file from the other registrar').setInputFiles(roll)
+        await registrar.page.getByLabel('The register', { exact: true }).setInputFiles(register)
         await registrar.type('Passphrase of your key', PASSPHRASE)
         await registrar.click('Compare and sign')
         await registrar.sees('You have signed the list')

@@ -92,9 +92,9 @@ async function choose(browser: Browser, page: string, name: string, about: strin
 }
 
 /** Strikes off everybody who is ticked. */
-async function strike(browser: Browser): Promise<string> {
+async function strike(browser: Browser, trust = ''): Promise<string> {
   const seen = /name="seen" value="(\w+)"/.exec((await browser.open(`strike?election=${election}`)).text)?.[1]
-  return (await browser.send('strike', { election, seen: seen ?? '', passphrase: PASSPHRASE })).text
+  return (await browser.send('strike', { election, seen: seen ?? '', trust, passphrase: PASSPHRASE })).text
 }
 
 describe('the desk while people vote', () => {
@@ -222,7 +222,7 @@ describe('the desk while people vote', () => {
         assert.match((await take('Ada,Hill 3,secret')).text, /not a file with voters on paper/)
         assert.match((await take(lineOf(7))).text, /not on the list of this election/)
         assert.match((await take(lineOf(1))).text, /1 voter is ticked off/)
-        assert.match(await strike(browser), /You have struck off 1 voter/)
+        assert.match(await strike(browser, 'yes'), /You have struck off 1 voter/)
         assert.equal(recordOf(chain, election).paper?.struck, 1)
       },
       { registrar: 'registrar 2' },

@@ -1,7 +1,9 @@
 /** From the list of voters to the letters, at the desks of two registrars. */
+
 import { strict as assert } from 'node:assert'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { toHex } from '../../../base/index.ts'
 import { differencesOf } from '../../../desk/voters/list.ts'
 import { publicCredentialsJson } from '../../../election/index.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
@@ -199,14 +201,18 @@ describe('voting codes at the desk', () => {
         const { chunks, signatures } = publish(scene)
         extend(chain, [...chunks, signatures[0]!])
         const roll = Buffer.from(publicCredentialsJson(aRoll(3), false))
-        const sign = { election, roll, passphrase: PASSPHRASE }
+        const lines = aRoll(3).map(
+          ({ credential }, i) => `${['Ada Müller', 'Ben', 'Cy'][i]},${toHex(credential)}`,
+        )
+        const register = Buffer.from(['name,credential', ...lines].join('\n'))
+        const sign = { election, roll, register, passphrase: PASSPHRASE }
         assert.match((await browser.send('compare', sign)).text, /you need a list of voters of your own/)
         await takeOver(browser, `${LIST}Dora;;\n`)
         assert.match((await browser.send('compare', sign)).text, /does not agree with yours/)
         const other = Buffer.from(publicCredentialsJson(aRoll(4), false))
         assert.match(
           (await browser.send('compare', { ...sign, roll: other })).text,
-          /not the list that was published/,
+          /does not belong to this list/,
         )
         await takeOver(browser, LIST)
         assert.match((await browser.send('compare', sign)).text, /You have signed the list/)

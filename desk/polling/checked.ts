@@ -1,0 +1,53 @@
+/**
+ * Decides whether this desk knows whose credential a strike names. It does if its own register has the credential under
+ * this name, or if it has verified the code with which the voter gave up the credential.
+ */
+import { toHex } from '../../base/index.ts'
+import { foreign, type Html, html } from '../../office/report/html.ts'
+import { nameKey } from '../../office/voters/names.ts'
+import { readPaperCode } from '../../office/voters/paper-codes.ts'
+import type { Texts } from '../texts/en.ts'
+import type { KnownVoter } from './search.ts'
+
+/** Returns the voters whose names are only the word of another registrar. */
+export function uncheckedAmong(
+  voters: readonly KnownVoter[],
+  people: readonly KnownVoter[] = [],
+): readonly KnownVoter[] {
+  const own = new Map(people.map((person) => [person.credential, person]))
+  return voters.filter(({ name, about, credential, code }) => {
+    const known = own.get(credential)
+    return code === undefined && (known?.name !== name || known.about !== about)
+  })
+}
+
+/** Checks the lines of another registrar's file. The voters get this desk's own names where it has them. */
+export function checkLines(
+  texts: Texts,
+  uuid: string,
+  lines: readonly KnownVoter[],
+  people: readonly KnownVoter[] = [],
+): { readonly voters: readonly KnownVoter[]; readonly contradicting: readonly string[] } {
+  const own = new Map(people.map((person) => [person.credential, person]))
+  const names = new Set(people.map(({ name }) => nameKey(name)))
+  const voters: KnownVoter[] = []
+  const contradicting: string[] = []
+  for (const line of lines) {
+    const { name, about, credential, code } = line
+    const known = own.get(credential)
+    if (code !== undefined) {
+      const read = readPaperCode(code, { uuid, station: about })
+      if (read !== undefined && 'credential' in read && toHex(read.credential) === credential)
+        voters.push(known ?? { ...line, name: texts.paperCodes.voter(credential.slice(0, 8)) })
+      else contradicting.push(name)
+    } else if (known === undefined ? names.has(nameKey(name)) : nameKey(known.name) !== nameKey(name))
+      contradicting.push(name)
+    else voters.push(known ?? line)
+  }
+  return { voters, contradicting }
+}
+
+/** Shows a voter's name, and says if this desk could not check it. */
+export function nameHtml(texts: Texts, { name, about }: KnownVoter, isUnchecked: boolean): Html {
+  return html`${foreign(name)} <span class="quiet">${foreign(about)}</span>${isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined}`
+}

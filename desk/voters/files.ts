@@ -1,0 +1,10 @@
+/** The links to what a registrar gives to the other registrars: the roll and its register. */
+import { type Html, html } from '../../office/report/html.ts'
+import { linkTo } from '../page.ts'
+import type { Texts } from '../texts/en.ts'
+
+/** Offers the two files that the other registrars need. */
+export function filesHtml({ codes: t }: Texts, uuid: string): Html {
+  return html`<p>${t.forOthers}</p><p><a class="button secondary" href="${linkTo('roll', { election: uuid })}">${t.saveRoll}</a></p>
+<p>${t.registerStory}</p><p><a class="button secondary" href="${linkTo('roll', { election: uuid, register: 1 })}">${t.saveRegister}</a></p>`
+}

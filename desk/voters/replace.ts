@@ -1,0 +1,38 @@
+/**
+ * Replaces a published roll that is not accepted yet by one for a newer list of voters. The old codes stay until the
+ * network has the new roll, because the other registrars can accept the old one until then.
+ */
+import { rename, rm } from 'node:fs/promises'
+import type { Desk } from '../../office/desk.ts'
+import { withOffice } from '../../office/offices.ts'
+import { publishRoll, readRoll, signRollFile } from '../../office/voters/roll.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import type { StoredList } from '../folder/election.ts'
+import { keyPath } from '../keys/offices.ts'
+import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import type { Visit } from '../page.ts'
+import { writeCodes } from './codes.ts'
+
+/** Makes codes for `voters`, publishes and signs their roll, and deletes the old codes. An interrupted run starts afresh. */
+export async function replaceRoll(
+  visit: Visit,
+  { uuid, folder }: ElectionVisit,
+  voters: StoredList,
+  person: Desk,
+): Promise<void> {
+  const { town } = visit
+  const options = { ...town!.options, key: keyPath(visit.folder, 'registrar'), timeout: FINALITY_TIMEOUT_S }
+  const next = `${folder.credentials}.new-roll`
+  try {
+    const roll = await readRoll(await writeCodes(visit, folder, voters, next, person))
+    await withOffice('registrar', options, person, (connection, registrar) =>
+      publishRoll(connection, uuid, roll, registrar, options.timeout, person.progress),
+    )
+    await rm(folder.credentials, { recursive: true, force: true })
+    await rename(next, folder.credentials)
+    await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
+    await signRollFile(uuid, (await folder.roll())!, options, person)
+  } finally {
+    town!.forget(uuid)
+  }
+}

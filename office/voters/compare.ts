@@ -1,0 +1,159 @@
+/**
+ * Compares a roll with a registrar's own list of voters. A roll has no names, so people can only be compared through a
+ * register: it must have exactly the credentials of the roll, and exactly the people of the list, with their weights.
+ *
+ * This does not prove that a person has received the credential that the register names.
+ */
+import { toHex } from '../../base/index.ts'
+import type { Exchange } from '../../election/any/index.ts'
+import type { RollEntry } from '../../election/index.ts'
+import { OfficeError } from '../error.ts'
+import { PAPER_FAULTS_MAX } from '../limits.ts'
+import { Directory, type Person } from './directory.ts'
+import { nameKey } from './names.ts'
+import type { Registered } from './register.ts'
+import type { Voter } from './voter-list.ts'
+
+/** The names in which a register and a list of voters differ. */
+export interface PeopleDifferences {
+  /** People in the register who are not on the list, or who have a second credential. */
+  readonly strangers: readonly string[]
+  /** Voters of the list without a credential. */
+  readonly missing: readonly string[]
+  /** Voters whose credential has another weight. */
+  readonly reweighted: readonly string[]
+}
+
+/** The error for a roll whose people are not those of the list. */
+export class PeopleDiffer extends OfficeError {
+  readonly differences: PeopleDifferences
+  constructor(differences: PeopleDifferences) {
+    const parts = [
+      some('not on your list, or twice on the roll', differences.strangers),
+      some('without a credential', differences.missing),
+      some('with another weight', differences.reweighted),
+    ]
+    super(
+      'people-differ',
+      `the roll does not have the people of your list. ${parts.join('')}Do not sign it; call the registrar who made it`,
+    )
+    this.differences = differences
+  }
+}
+
+function some(what: string, names: readonly string[]): string {
+  return names.length === 0 ? '' : `${names.length} ${what}: ${quotedNames(names)}. `
+}
+
+/** Quotes the first names of a list, for a message. */
+export function quotedNames(names: readonly string[]): string {
+  const shown = names.slice(0, PAPER_FAULTS_MAX).map((name) => `"${name}"`)
+  return [...shown, ...(names.length > shown.length ? ['...'] : [])].join(', ')
+}
+
+/** A voter of the registrar's own list, with the public credential in hexadecimal. */
+export interface ComparedVoter extends Voter {
+  readonly credential: string
+}
+
+/** The voters who are on a roll, in the order of the list. */
+export interface ComparedPeople {
+  readonly voters: readonly ComparedVoter[]
+  /** Voters with the weight of an exchange who have no ticket for it. Empty for other rolls. */
+  readonly withoutTicket: readonly string[]
+}
+
+/** Compares the people, and throws if they differ. An exchange has only the voters who have enrolled for it. */
+export function comparePeople(
+  entries: readonly RollEntry[],
+  register: readonly Registered[],
+  list: readonly Voter[],
+  exchange?: Exchange,
+): ComparedPeople {
+  const weights = new Map(entries.map(({ credential, weight }) => [toHex(credential), weight]))
+  const credentials = register.map((person) => toHex(person.credentialOf()))
+  requireWhole(credentials, weights)
+  const find = finderOf(list)
+  const found = new Map<Voter, string>()
+  const strangers: string[] = []
+  const reweighted: string[] = []
+  for (const [i, person] of register.entries()) {
+    const voter = find(person)
+    if (voter === undefined || found.has(voter)) {
+      strangers.push(labelOf(person))
+      continue
+    }
+    found.set(voter, credentials[i]!)
+    if (voter.weight !== (exchange?.weight ?? weights.get(credentials[i]!))) reweighted.push(labelOf(voter))
+  }
+  const absent = list.filter((voter) => !found.has(voter))
+  const missing = exchange === undefined ? absent.map(labelOf) : []
+  if (strangers.length + missing.length + reweighted.length > 0)
+    throw new PeopleDiffer({ strangers, missing, reweighted })
+  return {
+    voters: list.flatMap((voter) => (found.has(voter) ? [{ ...voter, credential: found.get(voter)! }] : [])),
+    withoutTicket: absent.filter(({ weight }) => weight === exchange?.weight).map(labelOf),
+  }
+}
+
+/** Fails unless the register has each credential of the roll once, and no other. */
+function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, bigint>): void {
+  const named = new Set(credentials.filter((credential) => roll.has(credential))).size
+  if (named === roll.size && named === credentials.length) return
+  throw new OfficeError(
+    'register-unfit',
+    `the register does not belong to this roll: it lacks ${roll.size - named} of the roll's credentials, and ${credentials.length - named} of its lines repeat a credential or have another one. Ask for the register that was made with the roll`,
+  )
+}
+
+/** Returns a function that finds the voter that a line of a register means. Name, number and address must not contradict. */
+function finderOf(list: readonly Voter[]): (person: Person) => Voter | undefined {
+  const exact = new Map(list.map((voter) => [personKey(voter), voter]))
+  const directory = new Directory(list)
+  return (person) => {
+    const found = exact.get(personKey(person)) ?? directory.find(person)
+    return typeof found === 'object' && isSamePerson(person, found) ? found : undefined
+  }
+}
+
+/** Returns the same text for all spellings of a person's name, number and address. */
+export function personKey({ name, id = '', email = '' }: Person): string {
+  return [name, id, email].map(nameKey).join('\n')
+}
+
+function isSamePerson(person: Person, voter: Voter): boolean {
+  const [name, id, email] = personKey(person).split('\n')
+  const own = personKey(voter).split('\n')
+  // An entry that a voter has handed in can have the number or the address in place of the name.
+  if (id === '' && email === '') return own.includes(name!)
+  if (name !== own[0]) return false
+  if (id !== '' && own[1] !== '') return id === own[1]
+  return email === '' || own[2] === '' || email === own[2]
+}
+
+/** Names a person with the number or the address, if there is one. */
+export function labelOf({ name, id = '', email = '' }: Person): string {
+  const mark = id || email
+  return mark === '' ? name : `${name} (${mark})`
+}
+
+/** Compares the number of voters of each weight, which is all that a roll shows without a register. */
+export function compareNumbers(
+  file: string,
+  entries: readonly RollEntry[],
+  path: string,
+  voters: readonly Voter[],
+): void {
+  const counts = new Map<bigint, number>()
+  for (const { weight } of voters) counts.set(weight, (counts.get(weight) ?? 0) + 1)
+  for (const { weight } of entries) counts.set(weight, (counts.get(weight) ?? 0) - 1)
+  const odd = [...counts].find(([, difference]) => difference !== 0)
+  if (odd === undefined) return
+  const [weight, difference] = odd
+  throw new OfficeError(
+    'roll-differs',
+    entries.length !== voters.length
+      ? `${file} has ${entries.length} voters and ${path} has ${voters.length}`
+      : `${file} has ${Math.abs(difference)} ${difference > 0 ? 'fewer' : 'more'} voters of weight ${weight} than ${path}`,
+  )
+}

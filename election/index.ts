@@ -27,6 +27,7 @@ export {
   writeArchive,
 } from './archive.ts'
 export { auditArchive } from './audit/audit.ts'
+export { encodeProofsFile, type FactorProofs, proofsJson } from './audit/proofs-file.ts'
 export type * from './audit/report.ts'
 export { ballotId, ballotIdOf, isEncoded, tracker } from './ballot.ts'
 export {

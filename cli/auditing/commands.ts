@@ -14,6 +14,9 @@ export function defineAuditing(program: Command): void {
     .argument('<uuid>', 'the election, or a poll: then --out names a directory for its archives')
     .requiredOption('--out <file>', 'the archive; if there is an earlier archive, the new one must extend it')
     .option('--hints', 'also write hints beside the archive (election.hints), with which an audit is faster')
+    .explain(`
+When trustees have decrypted, the command also writes the proofs of their decryptions beside the archive
+(election.proofs). Keep the two files together. Networks before protocol version 4 have no such proofs.`)
     .examples('psephos export UUID --out election.bel --home ./town/node-1', 'psephos audit election.bel')
     .runs(async () => (await import('./records.ts')).runExport)
 
@@ -40,11 +43,13 @@ quorum certified, shows that none is missing. Ballots are only counted, not list
     .description('verify every proof, every hash and the count of any Belenios archive (version 1, Ed25519)')
     .argument('<file>', 'a .bel archive')
     .number('--threads <n>', 'number of cores that verify (default: all)', { min: 1, max: THREADS_MAX })
+    .option('--proofs <file>', 'proofs of the decryptions (default: the .proofs file beside the archive)')
     .option('--hints <file>', 'hints of psephos export, for speed; wrong ones cannot make a check pass')
     .option('--html <file>', REPORT)
     .explain(`
 The command reports every failed check with its place, and exits with 1 if there is one. It needs no network, and no
-other party has to be trusted.`)
+other party has to be trusted. An archive alone does not fully prove its decryptions: without the .proofs file of
+psephos export, a note says what is left open.`)
     .examples('psephos audit election.bel', 'psephos audit election.bel --json')
     .runs(async () => (await import('./audit.ts')).runAudit)
 

@@ -20,17 +20,25 @@ export async function runExport(
   const hints: (string | undefined)[] = []
   if (options.hints === true)
     for (const { archive } of archives) hints.push(await writeHints(archive, context))
-  const views = archives.map(({ electorate, archive, bytes, record, isUpdate }, i) => {
+  const views = archives.map(({ electorate, archive, proofs, bytes, record, isUpdate }, i) => {
     const { draft, phase, board } = record
     const ballots = record.ballots - (record.paper?.leftOut ?? 0)
     context.say(
       `${archive}: ${bytes} bytes, ${ballots} ballots, phase ${phase}; its last event is certified by a quorum.`,
       ...(isUpdate ? ['It extends the earlier archive in this file: nothing is missing or changed.'] : []),
+      ...(proofs === undefined
+        ? []
+        : [`${proofs}: the proofs of the decryptions. Keep it beside the archive.`]),
       `Recount it: psephos audit ${archive}${hints[i] === undefined ? '' : ` --hints ${hints[i]}`}`,
     )
     const events = (board?.height ?? -1) + 1
     const about = { election: draft.uuid, archive, bytes, phase, events, ballots }
-    return { ...(isPoll && { electorate }), ...about, ...(hints[i] && { hints: hints[i] }) }
+    return {
+      ...(isPoll && { electorate }),
+      ...about,
+      ...(proofs && { proofs }),
+      ...(hints[i] && { hints: hints[i] }),
+    }
   })
   context.end({ ok: true, ...(isPoll ? { poll: id, archives: views } : views[0]) })
 }

@@ -1,5 +1,6 @@
 /** `psephos verify UUID` and `psephos compare A.bel B.bel`. */
 import { toHex } from '../../base/index.ts'
+import type { AuditReport } from '../../election/audit/index.ts'
 import { compareArchives } from '../../election/index.ts'
 import { withFile } from '../../office/audit/file-source.ts'
 import { auditText } from '../../office/audit/timed-audit.ts'
@@ -12,11 +13,11 @@ import type { Context } from '../context.ts'
 export async function runVerify(uuid: string, options: VerifyOptions, context: Context): Promise<void> {
   const { certified, genesis, urn, audit, problem } = await verifyElection(uuid, options, context)
   const { height, time, record } = certified
-  const { phase, board, result } = record
+  const { phase, board } = record
   context.say(await auditText(audit))
   if (problem === undefined)
     context.say(
-      `\n${result === undefined ? 'Everything published so far was verified here' : 'Everything was verified here: roll, keys, every ballot, the tally, every decryption and the result'}. No peer had to be trusted.`,
+      `\n${verifiedText(audit.report)}. No peer had to be trusted.`,
       `At height ${height} (${localTime(time)}), a quorum of the ${genesis.validators.length} validators of "${genesis.network}" certified that this is the record of the election.`,
     )
   if (problem === undefined && urn !== undefined)
@@ -33,6 +34,14 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
     ...(board && { board: { height: board.height, hash: toHex(board.hash) } }),
   })
   if (problem !== undefined) throw auditFailure(problem)
+}
+
+function verifiedText({ result, unproven }: AuditReport): string {
+  if (unproven !== undefined)
+    return 'Everything published was verified here, but decryptions from before protocol version 4 have no full proof'
+  return result === undefined
+    ? 'Everything published so far was verified here'
+    : 'Everything was verified here: roll, keys, every ballot, the tally, every decryption and the result'
 }
 
 /** Lists what the later archive lacks or has changed of the earlier one, and fails then with `board-changed`. The official tool says verify-diff. */

@@ -3,12 +3,13 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative, resolve } from 'node:path'
 import { toHex } from '../../base/index.ts'
-import { recordFigures, thresholdText, verifyReceipt } from '../../client/index.ts'
+import { proofsFileOf, recordFigures, thresholdText, verifyReceipt } from '../../client/index.ts'
 import type { AnyResult } from '../../election/any/index.ts'
 import type { QuestionOutcome } from '../../election/audit/index.ts'
 import { compareArchives } from '../../election/index.ts'
 import { type ElectionRecord, resultOf } from '../../ledger/index.ts'
 import { systemRandom } from '../../node/random.ts'
+import { writeProofs } from '../../office/audit/proofs.ts'
 import { checksTable, timedAudit } from '../../office/audit/timed-audit.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { makePrivateDirectory, readBytesAs, writeNewFile } from '../../office/files.ts'
@@ -120,6 +121,7 @@ async function runElection(stage: Stage): Promise<DemoOutcome> {
     orFail(await connection.client.export(draft.uuid)),
   )
   await writeNewFile(join(directory, ARCHIVE_NAME), archive, 0o644)
+  await writeProofs(join(directory, ARCHIVE_NAME), proofsFileOf(record))
   const expected = countInTheClear(election.questions, voters)
   const result = resultOf(record) ?? []
   const lost = compareArchives(voting.halfWay, archive)
@@ -142,7 +144,8 @@ async function conclude(outcome: DemoOutcome, context: Context): Promise<object>
   const { stage, uuid, result, expected } = outcome
   const { election, voters, directory, testnet } = stage
   context.progress('auditing the archive')
-  const audit = await timedAudit(outcome.archive, context)
+  const proofs = proofsFileOf(outcome.record)
+  const audit = await timedAudit(outcome.archive, context, undefined, undefined, { proofs })
   const hasSameResult = isSameResult(auditedResult(audit.report.outcomes), result)
   const faults = [
     ...outcome.faults,

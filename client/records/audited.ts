@@ -45,7 +45,7 @@ export const PLAIN_WORDS: Readonly<Record<string, string>> = {
   A13: 'No ballot was put in twice.',
   A14: 'Every ballot was signed by its voter, and proves that it has a permitted choice in it.',
   A15: 'The encrypted sum is that of the ballots that count, each voter’s last one, and of no others.',
-  A16: 'Every trustee decrypted its part of that sum correctly, and did so once.',
+  A16: 'Every trustee that decrypted its part of that sum did so once, and the proofs that came with it are valid.',
   A17: 'As many trustees took part in decrypting as the election demands.',
   A18: 'The result is what the decrypted sum says.',
   A19: 'Every trustee that shuffled the ballots gave out the same votes that it got, in another order.',

@@ -4,6 +4,7 @@ import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex, utf8 } from '../../base/index.ts'
 import { recordFigures } from '../../client/index.ts'
+import { proofsPath } from '../../office/audit/proofs.ts'
 import { ZIP_BYTES_MAX } from '../../office/limits.ts'
 import { type ZippedFile, zipOf } from '../../office/zip.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -16,7 +17,7 @@ export function recordFiles({ path }: ElectionFolder): { readonly report: string
   return { report: join(path, 'report.html'), archive: join(path, 'election.bel') }
 }
 
-export const KEPT = ['record', 'report', 'table', 'roll', 'network'] as const
+export const KEPT = ['record', 'proofs', 'report', 'table', 'roll', 'network'] as const
 export type KeptId = (typeof KEPT)[number]
 
 export interface KeptFile extends ZippedFile {
@@ -35,6 +36,7 @@ export async function keptFiles(
   const isOwnRoll = accepted !== undefined && toHex(accepted.hash) === situation.files.roll
   const files: readonly (KeptFile | undefined)[] = await Promise.all([
     onDisk('record', 'election.bel', archive),
+    onDisk('proofs', 'election.proofs', proofsPath(archive)),
     onDisk('report', 'report.html', report),
     table && { id: 'table' as const, name: 'result.xlsx', bytes: table.length, content: [table] },
     onDisk(

@@ -1,6 +1,7 @@
 /** The result: who is awaited before it is there, then the tables, a text to announce it, and the public record, which the desk recounts itself. */
 
-import { recordFigures } from '../../client/index.ts'
+import { factorProofsOf, recordFigures } from '../../client/index.ts'
+import { isNumbers } from '../../election/index.ts'
 import { agreedTotals, type ElectionRecord } from '../../ledger/index.ts'
 import { makePrivateDirectory } from '../../office/files.ts'
 import { withNetwork } from '../../office/network.ts'
@@ -78,10 +79,14 @@ export function recordHtml({ texts }: Visit, uuid: string, record: ElectionRecor
     form('result', html`${hidden('election', uuid)}${actions(button(text, 'recount', kind))}`)
   if (kept?.state !== stateOf(record))
     return html`<p>${kept === undefined ? t.recountStory : t.recountAgain}</p>${recounting(t.recountNow(number))}`
+  const proven = factorProofsOf(record)?.proofs.length ?? 0
+  // Without factor proofs, one trustee can change rankings and grades, but not a sum.
+  const isUnproven = proven < record.decryptions.length && record.draft.questions.some(isNumbers)
+  const proofs = html`<p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'proofs' })}">${t.saveProofs}</a></p>`
   const links = html`<p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'report', open: 'yes' })}" target="_blank" rel="noopener">${t.openReport}</a></p>
-<p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'record' })}">${t.saveRecord}</a></p>`
+<p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'record' })}">${t.saveRecord}</a></p>${proven > 0 ? proofs : undefined}`
   if (kept.problem === undefined)
-    return html`<p class="panel">${t.isSound(numberText(texts, kept.ballots))}</p>${links}`
+    return html`<p class="panel">${(isUnproven ? t.isUnproven : t.isSound)(numberText(texts, kept.ballots))}</p>${links}`
   return html`<section class="mistakes"><h3>${t.isNotSound}</h3><p>${t.isNotSoundStory}</p>
 <details><summary>${texts.details}</summary><p lang="en" class="exact">${kept.problem}</p></details></section>${links}${recounting(t.recountNow(number), 'secondary')}`
 }

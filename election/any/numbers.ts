@@ -37,3 +37,19 @@ export function decodeNumbers(encoded: Uint8Array, count: number): readonly numb
   const numbers = toBigEndian(bigEndian(encoded) >> FILLING_BITS, POINT_BYTES)
   return [...numbers.subarray(POINT_BYTES - count)]
 }
+
+/** Fillings that are checked together, when most searches end after about 16. */
+const CHECKED_AT_ONCE = 32
+
+/** Whether {@link encodeNumbers} gives this point of the subgroup for `count` numbers: with the first filling, and no other bits. */
+export function isEncodedNumbers(encoded: Uint8Array, count: number): boolean {
+  const point = bigEndian(encoded)
+  const numbers = point >> FILLING_BITS
+  if (numbers >> BigInt(8 * count) !== 0n) return false
+  for (let from = numbers << FILLING_BITS; from < point; from += BigInt(CHECKED_AT_ONCE)) {
+    const length = Math.min(CHECKED_AT_ONCE, Number(point - from))
+    const earlier = Array.from({ length }, (_, i) => toBigEndian(from + BigInt(i), POINT_BYTES))
+    if (arithmetic().check(concatAll(earlier)).includes(GOOD_POINT)) return false
+  }
+  return true
+}

@@ -4,6 +4,8 @@
  * It is stricter than the official tool. That tool's `election verify` (releases 3.0 to 3.3.0) accepts archives with forged, copied, dropped
  * and late ballots, and does not count these ballots. The audit accepts a growing archive and notes its missing parts.
  *
+ * An archive alone does not prove its decryptions (`factors.ts`). The audit takes their proofs from a second file.
+ *
  * An audit of one archive cannot detect the following changes, because the changed archive is valid, too:
  * - another timestamp in the header, which no hash covers;
  * - a missing ballot that did not count (because the voter replaced it), or another order of ballots of different voters; before the tally,
@@ -37,8 +39,8 @@ export interface Audit extends Omit<BallotAudit, 'counted' | 'dropRoll'> {
   readonly roll: FilePlace | undefined
   /** Takes the result of `findBadCredential` for this roll. Without `rollElsewhere`, the audit has called that itself. */
   judgeRoll(bad: BadCredential | undefined): void
-  /** The report, after every ballot has been examined. */
-  report(): AuditReport
+  /** The report, after every ballot has been examined. `proofs` is the content of the file of factor proofs. */
+  report(proofs?: Uint8Array): AuditReport
 }
 
 export interface AuditHelp {
@@ -48,11 +50,15 @@ export interface AuditHelp {
   readonly rollElsewhere?: boolean
 }
 
-/** Verifies an archive, complete or still growing. `verify` can replace the verification of ballots, and answers like `verifyBallots`. */
+/**
+ * Verifies an archive, complete or still growing. `verify` can replace the verification of ballots, and answers like
+ * `verifyBallots`. `proofs` is the content of the file of factor proofs; without it, the report names `unproven` trustees.
+ */
 export function auditArchive(
   archive: Uint8Array | ByteSource,
   onProgress?: Progress,
   verify?: Verify,
+  proofs?: Uint8Array,
 ): AuditReport {
   const audit = openAudit(archive)
   const examine = createExaminer(audit.work, verify)
@@ -61,7 +67,7 @@ export function auditArchive(
     audit.take(examine(audit.done, Math.min(audit.done + BALLOTS_AT_ONCE, ballots)))
     onProgress?.(audit.done, ballots)
   }
-  return audit.report()
+  return audit.report(proofs)
 }
 
 /** Does an audit without its ballots, which the caller has examined on any number of cores. */
@@ -102,10 +108,10 @@ export function openAudit(
     roll: roll?.place,
     take: ballots.take,
     judgeRoll,
-    report: () => {
+    report: (proofs) => {
       board.checkNames(run.from + 2 * run.headers.length, count)
       const counted = ballots.counted()
-      const { result, credentials } = auditOutcome(board, setup, counted, findings)
+      const { result, ...outcome } = auditOutcome(board, setup, counted, proofs, findings)
       board.reportUnused()
       const { uuid: election = '', name = '', questions = [] } = setup.election ?? {}
       return reportOf(findings, {
@@ -114,7 +120,7 @@ export function openAudit(
         ballots: ballotCount(ballots.work),
         counted: counted?.count ?? 0,
         ...outcomesOf(questions, result),
-        ...(credentials && { credentials }),
+        ...outcome,
       })
     },
   }

@@ -8,6 +8,7 @@
  * others are right, so the audit notes them and leaves them out of the result. Wrong decryptions of other trustees fail, and so do those of
  * the wrong shape.
  */
+import type { Point } from '../../crypto/index.ts'
 import { exchangedCredentials, exchangeIn } from '../any/exchange.ts'
 import { wrongPlaces } from '../any/result.ts'
 import type { AnyResult } from '../any/tally-json.ts'
@@ -20,24 +21,26 @@ import { verificationKeys } from '../trustees.ts'
 import type { EncryptedTally, EventType, TrusteeKind } from '../types.ts'
 import type { CountedBallots } from './ballots.ts'
 import { type Board, type PlacedEvent, payloadOf } from './board.ts'
+import { auditFactors } from './factors.ts'
 import type { Findings } from './findings.ts'
 import { formsOf } from './forms.ts'
-import { NOT_YET } from './report.ts'
+import { type AuditReport, NOT_YET } from './report.ts'
 import type { SetupParts } from './setup.ts'
 import { auditShuffles } from './shuffles.ts'
 
 /** What an archive claims and what was decrypted. */
-export interface AuditedOutcome {
+export interface AuditedOutcome extends Pick<AuditReport, 'unproven' | 'irregular'> {
   readonly result?: AnyResult
   /** The credentials that come out of an exchange. */
   readonly credentials?: readonly Uint8Array[]
 }
 
-/** Verifies tally, decryptions and result. */
+/** Verifies tally, decryptions and result. `proofs` is the content of the file of factor proofs, if there is one. */
 export function auditOutcome(
   board: Board,
   setup: SetupParts,
   counted: CountedBallots | undefined,
+  proofs: Uint8Array | undefined,
   findings: Findings,
 ): AuditedOutcome {
   const all = (type: EventType): readonly PlacedEvent[] =>
@@ -64,7 +67,12 @@ export function auditOutcome(
       if (isDecrypted) findings.fail('A17', missing)
       else findings.note('A17', `${NOT_YET}: ${missing}`)
   if (!isDecrypted) findings.note('A18', NOT_YET)
-  return results.map((event) => auditResult(board, event, setup, tally, decryptions, findings))[0] ?? {}
+  const combined = isDecrypted
+    ? trustees && tally && combineDecryptions(trustees, tally, decryptions)
+    : undefined
+  const points = combined?.ok === true ? combined.value : undefined
+  const [claimed] = results.map((event) => auditResult(board, event, setup, points, findings))
+  return { ...claimed, ...auditFactors({ ...setup, tally, decryptions, points }, proofs, findings) }
 }
 
 function auditTally(
@@ -172,9 +180,8 @@ function reportWrong(
 function auditResult(
   board: Board,
   by: PlacedEvent,
-  { election, trustees }: SetupParts,
-  tally: EncryptedTally | undefined,
-  decryptions: readonly OwnedDecryption[],
+  { election }: SetupParts,
+  points: readonly (readonly Point[])[] | undefined,
   findings: Findings,
 ): AuditedOutcome {
   const fail = (what: string): void => findings.fail('A18', `${by.place}: ${what}`)
@@ -184,19 +191,17 @@ function auditResult(
     return {}
   }
   const counts = result.value
-  const points = trustees && tally && combineDecryptions(trustees, tally, decryptions)
-  if (points?.ok !== true) {
+  if (points === undefined) {
     findings.unchecked('A18', 'the trustees, the tally or enough good decryptions are missing')
     return { result: counts }
   }
   const shape = (rows: readonly (readonly unknown[])[]): string => rows.map((row) => row.length).join(',')
-  if (shape(counts) !== shape(points.value))
-    fail(`${shape(counts)} counts for ${shape(points.value)} choices`)
-  for (const [question, row] of points.value.entries())
+  if (shape(counts) !== shape(points)) fail(`${shape(counts)} counts for ${shape(points)} choices`)
+  for (const [question, row] of points.entries())
     for (const choice of wrongPlaces(election?.questions[question], counts[question] ?? [], row))
       fail(
         `question ${question + 1}, choice ${choice + 1}: ${counts[question]![choice]} is not what was decrypted`,
       )
   const isExchange = exchangeIn(election?.questions ?? []) !== undefined
-  return { result: counts, ...(isExchange && { credentials: exchangedCredentials(points.value.flat()) }) }
+  return { result: counts, ...(isExchange && { credentials: exchangedCredentials(points.flat()) }) }
 }

@@ -52,6 +52,10 @@ export interface AuditReport {
   readonly outcomes: readonly QuestionOutcome[]
   /** The credentials that come out of an exchange (`any/exchange.ts`), in the order of a roll. Only if the archive is of a tallied exchange. */
   readonly credentials?: readonly Uint8Array[]
+  /** The trustees, by their numbers, whose decryptions came without a factor proof. Absent if there are none. */
+  readonly unproven?: readonly number[]
+  /** The decrypted rankings and grades that no honest device writes. They are counted if a decryption is unproven. */
+  readonly irregular?: number
   /** Every check in order. A failing check appears once for each place where it fails, up to a limit that the report states. */
   readonly checks: readonly AuditCheck[]
 }

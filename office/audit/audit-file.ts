@@ -6,6 +6,7 @@ import { ARCHIVE_BYTES_MAX } from '../limits.ts'
 import { type AuditThreads, sharedBytes, startAuditThreads, threadsFor } from './audit-threads.ts'
 import { compileLate } from './compile-late.ts'
 import { openShared, sourceOfShared } from './file-source.ts'
+import { readProofs } from './proofs.ts'
 import type { TimedAudit } from './timed-audit.ts'
 
 export interface AuditOptions {
@@ -13,6 +14,8 @@ export interface AuditOptions {
   readonly html?: string
   /** A file of hints, as `psephos export --hints` writes it. */
   readonly hints?: string
+  /** A file of factor proofs. By default, the one beside the archive is used if it is there. */
+  readonly proofs?: string
 }
 
 /** Archives up to this size are read whole, which is faster. Of a larger one, each thread reads only the parts that it needs. */
@@ -37,8 +40,9 @@ export async function auditFile(
       : startAuditThreads(size, options.threads, true)
   if (threads !== started) started?.stop()
   const allocate = threads.count > 0 ? sharedBytes : undefined
-  const [archive, { timedAudit }] = await Promise.all([
+  const [archive, proofs, { timedAudit }] = await Promise.all([
     isLarge ? openShared(file) : readInput(file, ARCHIVE_BYTES_MAX, allocate),
+    readProofs(file, options.proofs),
     import('./timed-audit.ts'),
   ]).catch((error: unknown) => {
     threads.stop()
@@ -48,7 +52,7 @@ export async function auditFile(
   if (threads.count === 0) compileLate()
   // The size of a pipe is unknown until it is read, so its threads start only now.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads
-  const audit = await timedAudit(archive, desk, late, undefined, helping)
+  const audit = await timedAudit(archive, desk, late, undefined, { hints: helping, proofs })
   if (html !== undefined) {
     const { writeReport } = await import('../report/page.ts')
     await writeReport(html, sourceOfShared(archive), audit.report)

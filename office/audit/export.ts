@@ -1,7 +1,7 @@
 /** Fetches the Belenios archives of elections, whose last events a quorum has certified. */
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { ArchiveSink, CertifiedExport, Client } from '../../client/index.ts'
+import { type ArchiveSink, type CertifiedExport, type Client, proofsFileOf } from '../../client/index.ts'
 import { compareArchives } from '../../election/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import { type Desk, slowProgress } from '../desk.ts'
@@ -10,6 +10,7 @@ import { fileName, makePrivateDirectory, replaceFileBy } from '../files.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
 import { pollOf } from '../records/poll-text.ts'
 import { withFile } from './file-source.ts'
+import { writeProofs } from './proofs.ts'
 
 export interface ExportOptions extends NetworkOptions {
   readonly out: string
@@ -19,6 +20,8 @@ export interface Exported {
   /** The name of the electorate, in a poll. */
   readonly electorate?: string
   readonly archive: string
+  /** The file of factor proofs beside the archive. Undefined if the election has none. */
+  readonly proofs: string | undefined
   readonly bytes: number
   readonly record: ElectionRecord
   /** Whether it extends an earlier archive in the same file. */
@@ -49,7 +52,7 @@ export function exportArchives(
   })
 }
 
-/** Writes an archive. If the file is an earlier archive, the new one must extend it (T25). */
+/** Writes an archive and its factor proofs. If the file is an earlier archive, the new one must extend it (T25). */
 async function exportTo(client: Client, uuid: string, out: string, desk: Desk): Promise<Exported> {
   const isUpdate = await stat(out).then(
     () => true,
@@ -60,7 +63,7 @@ async function exportTo(client: Client, uuid: string, out: string, desk: Desk): 
     if (isUpdate) checkExtends(out, draft.path, exported.record.paper?.leftOut ?? 0)
     return exported
   })
-  return { archive: out, bytes, record, isUpdate }
+  return { archive: out, proofs: await writeProofs(out, proofsFileOf(record)), bytes, record, isUpdate }
 }
 
 /** Writes the certified archive to a file as it arrives, and reports progress from time to time. */

@@ -16,13 +16,20 @@ import { type AuditThreads, sharedBytes } from './audit-threads.ts'
 import { type SharedArchive, type SharedFile, sourceOfShared } from './file-source.ts'
 import { examinerOf } from './task-examiner.ts'
 
+/** The files that can come with an archive. */
+export interface Beside {
+  readonly hints?: SharedFile | undefined
+  /** The content of the file of factor proofs. */
+  readonly proofs?: Uint8Array | undefined
+}
+
 /** Audits an archive with the help of `threads`, and stops them at the end. This thread does the work of a thread that fails. */
 export async function auditWith(
   threads: AuditThreads,
   archive: SharedArchive,
   onProgress: Progress,
   signal?: AbortSignal,
-  hints?: SharedFile,
+  { hints, proofs }: Beside = {},
 ): Promise<AuditReport> {
   const all = threads.count > 0 ? shared(archive) : archive
   const source = sourceOfShared(all)
@@ -79,7 +86,7 @@ export async function auditWith(
   stopIfAsked()
   while (audit.done < ballots) take(examine(audit.done, Math.min(audit.done + BALLOTS_AT_ONCE, ballots)))
   threads.stop()
-  return audit.report()
+  return audit.report(proofs)
 }
 
 function shared(archive: SharedArchive): SharedArchive {

@@ -10,8 +10,8 @@ import { type Desk, slowProgress } from '../desk.ts'
 import { OfficeError } from '../error.ts'
 import { count, table } from '../text.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
-import { type SharedArchive, type SharedFile, sourceOfShared } from './file-source.ts'
-import { auditWith } from './parallel-audit.ts'
+import { type SharedArchive, sourceOfShared } from './file-source.ts'
+import { auditWith, type Beside } from './parallel-audit.ts'
 import { type QuestionResult, resultsJson, resultsText } from './results.ts'
 
 /** What `psephos audit --json` prints. */
@@ -20,7 +20,11 @@ export interface AuditSummary {
   readonly election: string
   readonly ballots: number
   readonly checks: readonly { readonly name: string; readonly ok: boolean; readonly detail?: string }[]
-  /** The proven result. */
+  /** The trustees whose decryptions came without a factor proof. Absent if there are none. */
+  readonly unproven?: readonly number[]
+  /** The decrypted rankings and grades that no honest device writes, if a decryption is unproven. */
+  readonly irregular?: number
+  /** The result, if every check passed. */
   readonly results?: readonly QuestionResult[]
   readonly seconds: number
   readonly ballotsPerSecond: number
@@ -37,21 +41,21 @@ export async function timedAudit(
   desk: Pick<Desk, 'progress'>,
   threads: AuditThreads = startAuditThreads(archive.length),
   signal?: AbortSignal,
-  hints?: SharedFile,
+  beside: Beside = {},
 ): Promise<TimedAudit> {
   const start = performance.now()
   const tell = slowProgress(desk)
   const onProgress: Progress = (verified, ballots) =>
     tell(() => `audit: ${verified} of ${ballots} ballots verified`, verified / ballots)
   const report =
-    threads.count > 0 || signal !== undefined || hints !== undefined
-      ? await auditWith(threads, archive, onProgress, signal, hints).catch((error: unknown) => {
+    threads.count > 0 || signal !== undefined || beside.hints !== undefined
+      ? await auditWith(threads, archive, onProgress, signal, beside).catch((error: unknown) => {
           if (!signal?.aborted) throw error
           throw new OfficeError('interrupted', 'stopped on request before all was verified')
         })
-      : auditArchive(sourceOfShared(archive), onProgress)
+      : auditArchive(sourceOfShared(archive), onProgress, undefined, beside.proofs)
   const seconds = (performance.now() - start) / 1000
-  const { ok, election, ballots } = report
+  const { ok, election, ballots, unproven, irregular } = report
   const checks = report.checks.map(({ id, name, ok, detail }) => {
     return { name: `${id} ${name}`, ok, ...(detail === undefined ? {} : { detail }) }
   })
@@ -61,12 +65,16 @@ export async function timedAudit(
     election,
     ballots,
     checks,
+    ...(unproven && { unproven }),
+    ...(irregular !== undefined && { irregular }),
     ...(ok && report.result !== undefined && { results: await resultsJson(report.outcomes) }),
     seconds: Math.round(seconds * 1000) / 1000,
     ballotsPerSecond,
   }
   return { report, summary }
 }
+
+const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
 
 export async function auditText({ report, summary }: TimedAudit): Promise<string> {
   const { ok, result, counted } = report
@@ -78,6 +86,7 @@ export async function auditText({ report, summary }: TimedAudit): Promise<string
     `${ok ? 'All checks passed' : 'NOT SOUND'}: ${count(report.ballots, 'ballot')}, ${counted} counted${
       result === undefined ? ', no result yet' : ''
     }; ${summary.seconds} s, ${summary.ballotsPerSecond} ballots/s`,
+    ...(ok && report.unproven !== undefined ? [UNPROVEN] : []),
   ].join('\n\n')
 }
 

@@ -2,7 +2,7 @@
  * Fetches the whole public record of an election and runs every check of an audit on it. Peers may lie, so the record is
  * certified first: its last event must be the one that a quorum of the validators signed.
  */
-import { type CertifiedExport, differenceOf, type Urn } from '../../client/index.ts'
+import { type CertifiedExport, differenceOf, proofsFileOf, type Urn } from '../../client/index.ts'
 import type { Genesis } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
@@ -39,7 +39,9 @@ export function verifyElection(uuid: string, options: VerifyOptions, desk: Desk)
     const { bytes, record, height } = certified
     desk.progress(`${bytes} bytes, ${record.ballots} ballots, certified at height ${height}; verifying`)
     const threads = startAuditThreads(bytes, options.threads)
-    const audit = await timedAudit(file.shared(), desk, threads, desk.signal())
+    const audit = await timedAudit(file.shared(), desk, threads, desk.signal(), {
+      proofs: proofsFileOf(record),
+    })
     return { certified, genesis: genesis.at(height), urn, audit, problem: problemOf(certified, audit) }
   })
 }

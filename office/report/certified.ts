@@ -1,8 +1,15 @@
 /** Writes the reports of elections and polls that a network has certified, with every act and an audit of every ballot. */
-import type { CertifiedExport, CertifiedPoll, Client, ElectionRecords } from '../../client/index.ts'
+import {
+  type CertifiedExport,
+  type CertifiedPoll,
+  type Client,
+  type ElectionRecords,
+  proofsFileOf,
+} from '../../client/index.ts'
 import type { ByteSource } from '../../election/index.ts'
 import { fetchArchive } from '../audit/export.ts'
 import { sourceOfShared } from '../audit/file-source.ts'
+import { writeProofs } from '../audit/proofs.ts'
 import { type TemporaryFile, withTemporaryFile } from '../audit/temporary-file.ts'
 import { type AuditSummary, timedAudit } from '../audit/timed-audit.ts'
 import { problemOf } from '../audit/verify.ts'
@@ -36,7 +43,7 @@ export async function reportElection(
   return content
 }
 
-/** Writes the report of an election, and the archive that the report describes. Both replace earlier files. */
+/** Writes the report of an election, and the archive that the report describes with its proofs. All replace earlier files. */
 export async function keepRecord(
   uuid: string,
   files: { readonly report: string; readonly archive: string },
@@ -44,6 +51,7 @@ export async function keepRecord(
   desk: Desk,
 ): Promise<CertifiedContent> {
   const content = await contentOf(uuid, network, desk, (archive) => copyTo(files.archive, archive))
+  await writeProofs(files.archive, proofsFileOf(content.chain.records.read.record))
   await replaceFile(files.report, reportPage(content))
   return content
 }
@@ -91,7 +99,10 @@ function contentOf(
     const { records, certified } = await readAtOnce(client, uuid, archive, partOf(desk, 0, 0.5))
     const chain = { records, trust }
     if (certified === undefined) return { chain }
-    const audit = await timedAudit(archive.shared(), partOf(desk, 0.5, 1), undefined, desk.signal())
+    const proofs = proofsFileOf(certified.record)
+    const audit = await timedAudit(archive.shared(), partOf(desk, 0.5, 1), undefined, desk.signal(), {
+      proofs,
+    })
     const problem = problemOf(certified, audit)
     const source = sourceOfShared(archive.shared())
     const facts = archiveFacts(source)

@@ -12,12 +12,13 @@ export function checksSection(audit: AuditReport): Html {
     <tbody>${checks.map(checkRow)}</tbody></table>`
 }
 
-export function outcomeText({ checks, ok, result }: AuditReport): string {
+export function outcomeText({ checks, ok, result, unproven }: AuditReport): string {
   const numberOf = (some: readonly AuditCheck[]): number => new Set(some.map(({ id }) => id)).size
   if (!ok)
     return `${numberOf(checks.filter((check) => !check.ok))} of ${numberOf(checks)} checks FAILED: this record does not prove its result.`
-  if (result !== undefined) return `All ${numberOf(checks)} checks passed.`
-  return 'All checks passed that can be made before there is a result.'
+  const limit = unproven === undefined ? '' : ' Not every decryption is fully proven: see check A16.'
+  if (result !== undefined) return `All ${numberOf(checks)} checks passed.${limit}`
+  return `All checks passed that can be made before there is a result.${limit}`
 }
 
 function checkRow({ id, name, ok, detail }: AuditCheck): Html {

@@ -18,6 +18,7 @@ import {
   electionsView,
   electionView,
   pollView,
+  proofsView,
   resultView,
 } from './views.ts'
 
@@ -57,6 +58,10 @@ const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
       return [resultHeading(record.draft.questions), ...resultRows(record, result)]
     },
   ],
+  [
+    /^elections\/([^/]+)\/proofs\.json$/,
+    async (read, uuid) => proofsView((await read((client) => client.result(uuid))).value.record),
+  ],
   [/^polls\/([^/]+)\.json$/, async (read, id) => pollView(await read((client) => client.poll(id)))],
   [
     /^polls\/([^/]+)\.csv$/,
@@ -72,7 +77,12 @@ const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
 const UNAVAILABLE =
   'this node cannot answer now; try again in a minute, or ask the node of another institution'
 /** Errors that say something about the election. */
-const NOT_FOUND: ReadonlySet<string> = new Set(['unknown-address', 'unknown-election', 'not-tallied'])
+const NOT_FOUND: ReadonlySet<string> = new Set([
+  'unknown-address',
+  'unknown-election',
+  'not-tallied',
+  'no-proofs',
+])
 
 /** Answers an address, without its `api/`. `isRead` is false if somebody wants to write. Errors are JSON with a code and a sentence. */
 export type Api = (address: string, isRead: boolean) => Promise<ApiAnswer>

@@ -6,16 +6,17 @@ import {
   type CertifiedElection,
   type CertifiedPoll,
   type Figures,
+  factorProofsOf,
   missingNames,
   pollFigures,
   recordFigures,
   waitingText,
 } from '../../client/index.ts'
 import { exchangesAmong } from '../../election/any/index.ts'
-import { type Counts, choiceNames, isNumbers } from '../../election/index.ts'
+import { type Counts, choiceNames, isNumbers, proofsJson } from '../../election/index.ts'
 import { type ElectionRecord, type ElectionSummary, electorateUuid, pollIdIn } from '../../ledger/index.ts'
 import { decodeCertifiedAnswer, encodeElectionsRequest, encodeUuid } from '../../network/index.ts'
-import type { Read } from './reading.ts'
+import { ApiError, type Read } from './reading.ts'
 
 /** What proves an answer: the header of a block, the validators' signatures on it, and a proof that the answer belongs to the state that the header names. */
 interface Certificate {
@@ -94,6 +95,17 @@ export function resultView(read: Read<CertifiedElection & { readonly result: Cou
     ...turnoutView(record),
     ...{ height, time: isoTime(time), certificate: electionCertificate(read, uuid) },
   }
+}
+
+/** The file of factor proofs, which `psephos audit` takes with the archive. */
+export function proofsView(record: ElectionRecord): object {
+  const proofs = factorProofsOf(record)
+  if (proofs === undefined)
+    throw new ApiError(
+      'no-proofs',
+      'this election was decrypted before protocol version 4 and has no factor proofs',
+    )
+  return proofsJson(proofs)
 }
 
 /** A poll with its electorates and the sum of their results. */

@@ -117,11 +117,14 @@ const RESULT: Texts['afterwards']['result'] = {
   recountNow: (ballots) => `Alle elektronischen Stimmzettel nachzählen (${ballots})`,
   isSound: (ballots) =>
     `Das Programm hat alle elektronischen Stimmzettel nachgezählt (${ballots}). Ihr Ergebnis ist richtig.`,
+  isUnproven: (ballots) =>
+    `Das Programm hat alle elektronischen Stimmzettel nachgezählt (${ballots}) und keinen Fehler gefunden. Für diese Abstimmung ist aber nicht vollständig bewiesen, dass die Treuhänder die Rangfolgen oder Noten richtig entschlüsselt haben.`,
   isNotSound: 'Das öffentliche Protokoll beweist dieses Ergebnis nicht',
   isNotSoundStory:
     'Geben Sie das Ergebnis nicht bekannt. Speichern Sie das Protokoll als Beweis, und rufen Sie die Einrichtungen an, die das Netz betreiben.',
   openReport: 'Bericht öffnen, zum Lesen und Drucken',
   saveRecord: 'Öffentliches Protokoll speichern, für alle, die nachzählen wollen',
+  saveProofs: 'Die Beweise der Entschlüsselung speichern',
 }
 
 const PUT_AWAY: Texts['afterwards']['putAway'] = {
@@ -137,6 +140,11 @@ const PUT_AWAY: Texts['afterwards']['putAway'] = {
     record: {
       name: 'Das öffentliche Protokoll',
       story: 'Alle Stimmzettel, verschlüsselt. Damit kann jeder das Ergebnis nachzählen.',
+    },
+    proofs: {
+      name: 'Die Beweise der Entschlüsselung',
+      story:
+        'Sie zeigen, dass die Treuhänder richtig entschlüsselt haben. Bewahren Sie sie mit dem öffentlichen Protokoll auf.',
     },
     report: {
       name: 'Der Bericht',
@@ -170,11 +178,12 @@ const PUT_AWAY: Texts['afterwards']['putAway'] = {
       '',
       'Diese Dateien beweisen das Ergebnis. Alle sind öffentlich.',
       '',
-      'report.html    der Bericht, auf Englisch. Jeder Browser öffnet ihn; er sagt auch, wie man alles noch einmal überprüft.',
-      'result.xlsx    das Ergebnis als Tabelle',
-      'election.bel   das öffentliche Protokoll mit allen Stimmzetteln, die verschlüsselt sind',
-      'roll.json      das unterschriebene Verzeichnis der Zugangscodes, ohne Namen, falls es auf diesem Computer ist',
-      'genesis.json   die Gründungsdatei des Netzes',
+      'report.html      der Bericht, auf Englisch. Jeder Browser öffnet ihn; er sagt auch, wie man alles noch einmal überprüft.',
+      'result.xlsx      das Ergebnis als Tabelle',
+      'election.bel     das öffentliche Protokoll mit allen Stimmzetteln, die verschlüsselt sind',
+      'election.proofs  die Beweise der Entschlüsselung, falls die Abstimmung welche hat; sie gehören neben election.bel',
+      'roll.json        das unterschriebene Verzeichnis der Zugangscodes, ohne Namen, falls es auf diesem Computer ist',
+      'genesis.json     die Gründungsdatei des Netzes',
       '',
       'Um das Ergebnis ohne Netz nachzuzählen, installieren Sie psephos und geben diesen Befehl ein:',
       '',

@@ -118,11 +118,14 @@ const RESULT = {
   recountNow: (ballots: string) => `Recount all electronic ballots (${ballots})`,
   isSound: (ballots: string) =>
     `The desk has recounted all electronic ballots (${ballots}). Their result is right.`,
+  isUnproven: (ballots: string) =>
+    `The desk has recounted all electronic ballots (${ballots}) and found no fault. But this election has no full proof that the trustees decrypted the rankings or grades correctly.`,
   isNotSound: 'The public record does not prove this result',
   isNotSoundStory:
     'Do not announce the result. Save the record, because it is evidence, and call the institutions that run the network.',
   openReport: 'Open the report, to read and print',
   saveRecord: 'Save the public record, for anybody who wants to recount',
+  saveProofs: 'Save the proofs of the decryption',
 }
 
 const PUT_AWAY = {
@@ -138,6 +141,10 @@ const PUT_AWAY = {
     record: {
       name: 'The public record',
       story: 'All ballots, encrypted. With it, anybody can recount the result.',
+    },
+    proofs: {
+      name: 'The proofs of the decryption',
+      story: 'They show that the trustees decrypted correctly. Keep them with the public record.',
     },
     report: {
       name: 'The report',
@@ -163,11 +170,12 @@ const PUT_AWAY = {
       '',
       'These files prove the result. All of them are public.',
       '',
-      'report.html    the report. Open it in any browser; it also says how to verify everything again.',
-      'result.xlsx    the result as a spreadsheet',
-      'election.bel   the public record with all ballots, which are encrypted',
-      'roll.json      the signed list of voting codes, without names, if this desk has it',
-      'genesis.json   the founding file of the network',
+      'report.html      the report. Open it in any browser; it also says how to verify everything again.',
+      'result.xlsx      the result as a spreadsheet',
+      'election.bel     the public record with all ballots, which are encrypted',
+      'election.proofs  the proofs of the decryption, if the election has them; keep them beside election.bel',
+      'roll.json        the signed list of voting codes, without names, if this desk has it',
+      'genesis.json     the founding file of the network',
       '',
       'To recount the result without a network, install psephos and run:',
       '',

@@ -116,11 +116,14 @@ const RESULT: Texts['afterwards']['result'] = {
   recountNow: (ballots) => `Contar de nuevo todas las papeletas electrónicas (${ballots})`,
   isSound: (ballots) =>
     `El programa ha contado de nuevo todas las papeletas electrónicas (${ballots}). Su resultado es correcto.`,
+  isUnproven: (ballots) =>
+    `El programa ha contado de nuevo todas las papeletas electrónicas (${ballots}) y no ha encontrado ningún fallo. Pero en esta votación no está demostrado del todo que los custodios descifraran correctamente los órdenes de preferencia o las calificaciones.`,
   isNotSound: 'El registro público no demuestra este resultado',
   isNotSoundStory:
     'No anuncie el resultado. Guarde el registro, porque es una prueba, y llame a las instituciones que mantienen la red.',
   openReport: 'Abrir el informe para leerlo e imprimirlo',
   saveRecord: 'Guardar el registro público, para quien quiera repetir el recuento',
+  saveProofs: 'Guardar las pruebas del descifrado',
 }
 
 const PUT_AWAY: Texts['afterwards']['putAway'] = {
@@ -136,6 +139,10 @@ const PUT_AWAY: Texts['afterwards']['putAway'] = {
     record: {
       name: 'El registro público',
       story: 'Todas las papeletas, cifradas. Con él, cualquiera puede repetir el recuento.',
+    },
+    proofs: {
+      name: 'Las pruebas del descifrado',
+      story: 'Demuestran que los custodios descifraron correctamente. Guárdelas con el registro público.',
     },
     report: {
       name: 'El informe',
@@ -162,11 +169,12 @@ const PUT_AWAY: Texts['afterwards']['putAway'] = {
       '',
       'Estos archivos demuestran el resultado. Todos son públicos.',
       '',
-      'report.html    el informe. Ábralo en cualquier navegador; dice también cómo comprobarlo todo de nuevo.',
-      'result.xlsx    el resultado como hoja de cálculo',
-      'election.bel   el registro público con todas las papeletas, que están cifradas',
-      'roll.json      la lista firmada de códigos de votación, sin nombres, si está en este ordenador',
-      'genesis.json   el archivo fundacional de la red',
+      'report.html      el informe. Ábralo en cualquier navegador; dice también cómo comprobarlo todo de nuevo.',
+      'result.xlsx      el resultado como hoja de cálculo',
+      'election.bel     el registro público con todas las papeletas, que están cifradas',
+      'election.proofs  las pruebas del descifrado, si la votación las tiene; guárdelas junto a election.bel',
+      'roll.json        la lista firmada de códigos de votación, sin nombres, si está en este ordenador',
+      'genesis.json     el archivo fundacional de la red',
       '',
       'Para repetir el recuento sin ninguna red, instale psephos y ejecute:',
       '',

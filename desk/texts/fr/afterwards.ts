@@ -116,11 +116,14 @@ const RESULT: Texts['afterwards']['result'] = {
   recountNow: (ballots) => `Recompter tous les bulletins électroniques (${ballots})`,
   isSound: (ballots) =>
     `Le programme a recompté tous les bulletins électroniques (${ballots}). Leur résultat est juste.`,
+  isUnproven: (ballots) =>
+    `Le programme a recompté tous les bulletins électroniques (${ballots}) et n’a trouvé aucune erreur. Mais pour ce vote, il n’est pas entièrement prouvé que les dépositaires ont déchiffré correctement les classements ou les mentions.`,
   isNotSound: 'Le registre public ne prouve pas ce résultat',
   isNotSoundStory:
     'N’annoncez pas le résultat. Enregistrez le registre, car c’est une preuve, et appelez les institutions qui gèrent le réseau.',
   openReport: 'Ouvrir le rapport pour le lire et l’imprimer',
   saveRecord: 'Enregistrer le registre public, pour quiconque veut recompter',
+  saveProofs: 'Enregistrer les preuves du déchiffrement',
 }
 
 const PUT_AWAY: Texts['afterwards']['putAway'] = {
@@ -136,6 +139,11 @@ const PUT_AWAY: Texts['afterwards']['putAway'] = {
     record: {
       name: 'Le registre public',
       story: 'Tous les bulletins, chiffrés. Avec lui, chacun peut recompter le résultat.',
+    },
+    proofs: {
+      name: 'Les preuves du déchiffrement',
+      story:
+        'Elles montrent que les dépositaires ont déchiffré correctement. Conservez-les avec le registre public.',
     },
     report: {
       name: 'Le rapport',
@@ -165,11 +173,12 @@ const PUT_AWAY: Texts['afterwards']['putAway'] = {
       '',
       'Ces fichiers prouvent le résultat. Tous sont publics.',
       '',
-      'report.html    le rapport, en anglais. Tout navigateur l’ouvre ; il dit aussi comment tout vérifier à nouveau.',
-      'result.xlsx    le résultat sous forme de tableau',
-      'election.bel   le registre public avec tous les bulletins, qui sont chiffrés',
-      'roll.json      la liste signée des codes de vote, sans noms, si elle est sur cet ordinateur',
-      'genesis.json   le fichier fondateur du réseau',
+      'report.html      le rapport, en anglais. Tout navigateur l’ouvre ; il dit aussi comment tout vérifier à nouveau.',
+      'result.xlsx      le résultat sous forme de tableau',
+      'election.bel     le registre public avec tous les bulletins, qui sont chiffrés',
+      'election.proofs  les preuves du déchiffrement, si le vote en a, à garder à côté de election.bel',
+      'roll.json        la liste signée des codes de vote, sans noms, si elle est sur cet ordinateur',
+      'genesis.json     le fichier fondateur du réseau',
       '',
       'Pour recompter le résultat sans réseau, installez psephos et lancez :',
       '',

@@ -108,11 +108,14 @@ const RESULT: Texts['afterwards']['result'] = {
   recountAgain: '前に数え直したあとで変更があったため、記録と報告書を作り直す必要があります。',
   recountNow: (ballots) => `電子投票用紙をすべて数え直す（${ballots}枚）`,
   isSound: (ballots) => `電子投票用紙をすべて数え直しました（${ballots}枚）。その結果は正しいです。`,
+  isUnproven: (ballots) =>
+    `電子投票用紙をすべて数え直し（${ballots}枚）、誤りは見つかりませんでした。ただし、この投票では、管理者が順位や評価を正しく復号したことは完全には証明されていません。`,
   isNotSound: '公開の記録は、この結果を証明していません',
   isNotSoundStory:
     '結果を発表しないでください。証拠になるので記録を保存し、ネットワークを運営する機関に電話してください。',
   openReport: '報告書を開いて、読むか印刷する',
   saveRecord: '誰でも数え直せる公開の記録を保存する',
+  saveProofs: '復号の証明を保存する',
 }
 
 const PUT_AWAY: Texts['afterwards']['putAway'] = {
@@ -128,6 +131,10 @@ const PUT_AWAY: Texts['afterwards']['putAway'] = {
     record: {
       name: '公開の記録',
       story: 'すべての投票用紙が、暗号化されたまま入っています。誰でも結果を数え直せます。',
+    },
+    proofs: {
+      name: '復号の証明',
+      story: '管理者が正しく復号したことを示します。公開の記録と一緒に保管してください。',
     },
     report: {
       name: '報告書',
@@ -153,11 +160,12 @@ const PUT_AWAY: Texts['afterwards']['putAway'] = {
       '',
       'これらのファイルは結果を証明します。すべて公開してよいものです。',
       '',
-      'report.html    報告書。どのブラウザーでも開けます。すべてをもう一度確認する方法も書かれています。',
-      'result.xlsx    結果の表',
-      'election.bel   すべての投票用紙が暗号化されて入っている、公開の記録',
-      'roll.json      署名された投票コードの名簿。名前はありません（このパソコンにあった場合だけ入っています）。',
-      'genesis.json   ネットワークの説明ファイル',
+      'report.html      報告書。どのブラウザーでも開けます。すべてをもう一度確認する方法も書かれています。',
+      'result.xlsx      結果の表',
+      'election.bel     すべての投票用紙が暗号化されて入っている、公開の記録',
+      'election.proofs  復号の証明（ある場合だけ入っています）。election.bel と同じ場所に保管してください。',
+      'roll.json        署名された投票コードの名簿。名前はありません（このパソコンにあった場合だけ入っています）。',
+      'genesis.json     ネットワークの説明ファイル',
       '',
       'ネットワークなしで結果を数え直すには、psephos をインストールして次のコマンドを実行してください：',
       '',

@@ -1,5 +1,5 @@
 /** Fetches the archive of an election from the nodes. The client certifies it while it arrives. */
-import type { CertifiedExport, Client } from '../../../client/index.ts'
+import { type CertifiedExport, type Client, proofsFileOf } from '../../../client/index.ts'
 import { answered } from '../network.ts'
 
 /** Bytes that are collected before the browser gets them. It can keep large blobs on the disk. */
@@ -16,13 +16,21 @@ export interface Arrived {
   readonly isBusy: boolean
 }
 
-/** Fetches an archive and the certified record to which it belongs. */
+/** An archive with the certified record to which it belongs. */
+export interface Loaded {
+  readonly archive: Blob
+  /** The file of factor proofs. Undefined if the election has none. */
+  readonly proofs: Blob | undefined
+  readonly certified: CertifiedExport
+}
+
+/** Fetches an archive. */
 export async function loadArchive(
   client: Client,
   uuid: string,
   onProgress: (arrived: Arrived) => void,
   signal: AbortSignal,
-): Promise<{ readonly archive: Blob; readonly certified: CertifiedExport }> {
+): Promise<Loaded> {
   let blobs: Blob[] = []
   let waiting: Uint8Array[] = []
   let waitingBytes = 0
@@ -57,7 +65,8 @@ export async function loadArchive(
     }),
   )
   collect()
-  return { archive: new Blob(blobs), certified }
+  const proofs = proofsFileOf(certified.record)
+  return { archive: new Blob(blobs), proofs: proofs && new Blob([proofs as BlobPart]), certified }
 }
 
 /**

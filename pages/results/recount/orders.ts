@@ -12,8 +12,8 @@ export type Order =
   | { readonly kind: 'examine'; readonly from: number; readonly to: number }
   /** To the first worker: findings of another one. */
   | { readonly kind: 'take'; readonly seen: readonly BallotsSeen[] }
-  /** To the first worker, when it has the findings about all ballots. */
-  | { readonly kind: 'report' }
+  /** To the first worker, when it has the findings about all ballots. With the file of factor proofs. */
+  | { readonly kind: 'report'; readonly proofs?: Blob | undefined }
 
 /** From a worker to the page. */
 export type News =

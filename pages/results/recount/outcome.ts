@@ -10,6 +10,9 @@ import type { Recounted } from './orders.ts'
 import { checkWords } from './running.ts'
 import { recountedVotes } from './votes.ts'
 
+/** The addresses under which the visitor can save the archive and its proofs, by the endings of their names. */
+export type Downloads = { readonly bel: string; readonly proofs?: string }
+
 /** What a recount found, and what it is compared with. */
 export interface Outcome extends Recounted {
   readonly seconds: number
@@ -17,8 +20,8 @@ export interface Outcome extends Recounted {
   readonly record?: ElectionRecord | undefined
   /** Whether the archive lacks no ballots except those of people who voted on paper. Undefined if this was not checked. */
   readonly isWhole?: boolean | undefined
-  /** The address of the archive, if it was loaded from the network and can be saved. */
-  readonly download?: string | undefined
+  /** Only if the archive was loaded from the network. */
+  readonly download?: Downloads | undefined
 }
 
 /** Draws the outcome. `again` begins the recount of a file. */
@@ -32,6 +35,7 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
     title: name === '' ? recount.title : recount.titleOf(name),
     body: [
       verdictOf(words, outcome),
+      ...limitsOf(words, report),
       ...recountedVotes(words, report, record?.result),
       ballots > 0 &&
         pairs([
@@ -43,7 +47,13 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
         element('p', {}, recount.leftOut(format.number(leftOut), leftOut), isWhole && ` ${recount.noOther}`),
       checksOf(words, report),
       download !== undefined &&
-        element('p', {}, element('a', { href: download, download: `${election}.bel` }, recount.save)),
+        element('p', {}, element('a', { href: download.bel, download: `${election}.bel` }, recount.save)),
+      download?.proofs !== undefined &&
+        element(
+          'p',
+          {},
+          element('a', { href: download.proofs, download: `${election}.proofs` }, recount.saveProofs),
+        ),
       element('p', {}, element('a', { href: 'https://www.belenios.org/' }, recount.tool)),
       element('p', { class: 'actions' }, button(recount.again, again, { class: 'secondary' })),
       record !== undefined && element('p', {}, element('a', { href: `#${record.draft.uuid}` }, recount.back)),
@@ -60,8 +70,9 @@ function verdictOf({ texts: { recount } }: Words, { report, record, head }: Outc
     return panel(false, recount.notARecord, element('p', {}, recount.notARecordAdvice), failures(report))
   if (!report.ok)
     return panel(false, recount.unsound, failures(report), element('p', {}, recount.unsoundAdvice))
+  const sound = report.unproven === undefined ? recount.sound : recount.soundUnproven
   if (record === undefined)
-    return panel(true, isOver ? recount.sound : recount.soundSoFar, element('p', {}, recount.alone))
+    return panel(true, isOver ? sound : recount.soundSoFar, element('p', {}, recount.alone))
   const difference = differenceOf(record, report) ?? (isLast(record, head) ? undefined : '')
   if (difference === undefined) return panel(true, isOver ? recount.agrees : recount.agreesSoFar)
   const isOpen = record.phase === 'open'
@@ -71,6 +82,18 @@ function verdictOf({ texts: { recount } }: Words, { report, record, head }: Outc
     difference !== '' && exact(difference),
     isOpen && element('p', {}, recount.earlier),
   )
+}
+
+/** Says what a recount that passed has not proven. */
+function limitsOf(
+  { texts: { recount }, format }: Words,
+  { ok, unproven, irregular }: AuditReport,
+): readonly Child[] {
+  if (!ok || unproven === undefined) return []
+  return [
+    element('p', {}, recount.unproven),
+    irregular !== undefined && element('p', {}, recount.irregular(format.number(irregular))),
+  ]
 }
 
 /** Whether the archive ends with the entry that the institutions have signed. */

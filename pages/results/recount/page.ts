@@ -5,12 +5,12 @@ import { element } from '../../parts/element.ts'
 import type { Frame, Screen } from '../../parts/frame.ts'
 import { answered, type Network } from '../network.ts'
 import type { Words } from '../words.ts'
-import { checkMissing, loadArchive } from './load.ts'
+import { checkMissing, type Loaded, loadArchive } from './load.ts'
 import type { Recounted } from './orders.ts'
-import { type Outcome, outcomeScreen } from './outcome.ts'
+import { type Downloads, type Outcome, outcomeScreen } from './outcome.ts'
 import { recount } from './recount.ts'
 import { createRunningView, type RunningView } from './running.ts'
-import { startScreen, titleOf } from './start.ts'
+import { type Beside, startScreen, titleOf } from './start.ts'
 
 /** What a recount needs from the page. */
 export interface RecountPage {
@@ -31,11 +31,10 @@ const LEFT = 'left'
 /** Shows where the archive can come from. Returns a function that ends the recount because the visitor leaves the page. */
 export function openRecount({ words, frame, network, problem, record }: RecountPage): () => void {
   let stopping = new AbortController()
-  /** The address under which the visitor can save the archive. */
-  let download: string | undefined
+  let download: Downloads | undefined
   const leave = (): void => {
     stopping.abort(LEFT)
-    if (download !== undefined) URL.revokeObjectURL(download)
+    for (const address of Object.values(download ?? {})) URL.revokeObjectURL(address)
     download = undefined
   }
   const start = (isStopped = false): void => {
@@ -68,26 +67,28 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
 
   const save = (uuid: string): Promise<void> =>
     underWay(async (onProgress, signal) => {
-      const { archive } = await loadArchive((await network()).client, uuid, onProgress, signal)
+      const loaded = await loadArchive((await network()).client, uuid, onProgress, signal)
       start()
-      download = URL.createObjectURL(archive)
-      element('a', { href: download, download: `${uuid}.bel` }).click()
+      download = downloadsOf(loaded)
+      for (const [ending, href] of Object.entries(download))
+        element('a', { href, download: `${uuid}.${ending}` }).click()
     })
 
   const recountHere = (uuid: string): Promise<void> =>
     underWay(async (onProgress, signal) => {
       const { client } = await network()
-      const { archive, certified } = await loadArchive(client, uuid, onProgress, signal)
-      const recounted = await timed(recount(archive, { onProgress, signal }))
+      const loaded = await loadArchive(client, uuid, onProgress, signal)
+      const { archive, proofs, certified } = loaded
+      const recounted = await timed(recount(archive, { onProgress, signal, proofs }))
       const isWhole = await checkMissing(client, archive, certified)
       signal.throwIfAborted()
-      download = URL.createObjectURL(archive)
+      download = downloadsOf(loaded)
       show({ ...recounted, download, isWhole, record: certified.record })
     })
 
-  const recountFile = (archive: File, hints: File | undefined): Promise<void> =>
+  const recountFile = (archive: File, beside: Beside): Promise<void> =>
     underWay(async (onProgress, signal) => {
-      const recounted = await timed(recount(archive, { onProgress, signal, hints }))
+      const recounted = await timed(recount(archive, { onProgress, signal, ...beside }))
       const { election } = recounted.report
       const asking = isUuid(election) ? certifiedRecord(election) : undefined
       const early = await Promise.race([asking, waited(PATIENCE_MS)])
@@ -115,6 +116,10 @@ export function openRecount({ words, frame, network, problem, record }: RecountP
 
   start()
   return leave
+}
+
+function downloadsOf({ archive, proofs }: Loaded): Downloads {
+  return { bel: URL.createObjectURL(archive), ...(proofs && { proofs: URL.createObjectURL(proofs) }) }
 }
 
 /** Adds the seconds that a recount took. */

@@ -26,6 +26,8 @@ export interface RecountOptions {
   readonly signal: AbortSignal
   /** Hints of `psephos export`, with which a recount is faster. */
   readonly hints?: Blob | undefined
+  /** The file of factor proofs that belongs to the archive. */
+  readonly proofs?: Blob | undefined
   /** The number of workers. Default: one for each core. */
   readonly workers?: number | undefined
 }
@@ -49,7 +51,7 @@ const policy = trustedTypes?.createPolicy('recount', {
 
 /** Recounts an archive. Rejects if a worker fails, for example because the device has too little memory. */
 export function recount(archive: Blob, options: RecountOptions): Promise<Recounted> {
-  const { onProgress, signal, hints } = options
+  const { onProgress, signal, hints, proofs } = options
   const piece = hints === undefined ? PIECE_BALLOTS : PIECE_WITH_HINTS
   const count = Math.min(options.workers ?? navigator.hardwareConcurrency, WORKERS_MAX)
   const workers = Array.from({ length: Math.max(1, count) }, startWorker)
@@ -74,7 +76,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
     if (isCounted) return
     isCounted = true
     onProgress({ stage: 'result', done, ballots })
-    send(first, { kind: 'report' })
+    send(first, { kind: 'report', proofs })
   }
   return new Promise<Recounted>((resolve, reject) => {
     signal.throwIfAborted()

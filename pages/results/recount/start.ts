@@ -4,11 +4,15 @@ import type { ElectionRecord } from '../../../ledger/index.ts'
 import { button, element } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { section, type Words, ways } from '../words.ts'
+import type { RecountOptions } from './recount.ts'
 
 /** The heading of a recount. */
 export function titleOf({ texts: { recount } }: Words, record: ElectionRecord | undefined): string {
   return record === undefined ? recount.title : recount.titleOf(record.draft.name)
 }
+
+/** The files that can come with an archive. */
+export type Beside = Pick<RecountOptions, 'hints' | 'proofs'>
 
 /** What the first screen offers. */
 export interface Start {
@@ -17,7 +21,7 @@ export interface Start {
   /** Whether the visitor has just stopped a recount. */
   readonly isStopped: boolean
   readonly recountHere: () => Promise<void>
-  readonly recountFile: (archive: File, hints: File | undefined) => Promise<void>
+  readonly recountFile: (archive: File, beside: Beside) => Promise<void>
   readonly save: () => Promise<void>
 }
 
@@ -28,11 +32,13 @@ export function startScreen(
 ): Screen {
   const { texts, format } = words
   const { recount } = texts
-  /** Takes an archive, and its hints if they were chosen with it. */
+  /** Takes an archive, and its hints and proofs if they were chosen with it. */
   const take = (files: FileList | null | undefined): void => {
-    const hints = [...(files ?? [])].find(({ name }) => name.endsWith('.hints'))
-    const archive = [...(files ?? [])].find((file) => file !== hints) ?? hints
-    if (archive !== undefined) void recountFile(archive, hints)
+    const all = [...(files ?? [])]
+    const hints = all.find(({ name }) => name.endsWith('.hints'))
+    const proofs = all.find(({ name }) => /proofs(\.json)?$/.test(name))
+    const archive = all.find((file) => file !== hints && file !== proofs) ?? all[0]
+    if (archive !== undefined) void recountFile(archive, { hints, proofs })
   }
   const choose = (event: Event): void => take((event.target as HTMLInputElement).files)
   const drop = (event: DragEvent): void => {
@@ -63,7 +69,7 @@ export function startScreen(
           button(recount.here, recountHere),
           button(recount.save, save, { class: 'secondary' }),
         ),
-      section(recount.fileHeading, element('p', {}, recount.fileStory), file),
+      section(recount.fileHeading, element('p', {}, recount.fileStory, ' ', recount.proofsStory), file),
       ways(words, record?.draft.uuid),
     ],
   }

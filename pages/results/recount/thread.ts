@@ -11,6 +11,7 @@ import {
   ballotCount,
   createExaminer,
   type Hints,
+  MAX_PROOFS_FILE_BYTES,
   openAudit,
   readingAhead,
 } from '../../../election/audit/index.ts'
@@ -44,7 +45,7 @@ export function follow(order: Order): void {
     tell({ kind: 'ready' })
   } else if (order.kind === 'examine') tell({ kind: 'seen', seen: examined(order.from, order.to) })
   else if (order.kind === 'take') for (const seen of order.seen) audit?.take(seen)
-  else tell({ kind: 'report', recounted: recounted() })
+  else tell({ kind: 'report', recounted: recounted(order.proofs) })
 }
 
 /** Notes that ballots with hints are examined in larger groups. */
@@ -82,10 +83,13 @@ function examined(from: number, to: number): readonly BallotsSeen[] {
   return all
 }
 
-function recounted(): Recounted {
+function recounted(proofs: Blob | undefined): Recounted {
   assert(audit !== undefined, 'the first worker has opened the archive')
   const { head } = audit
-  return { report: audit.report(), ...(head && { head }) }
+  // One byte past the limit is enough for the audit to refuse the file.
+  const start = proofs?.slice(0, MAX_PROOFS_FILE_BYTES + 1)
+  const file = start && new Uint8Array(new FileReaderSync().readAsArrayBuffer(start))
+  return { report: audit.report(file), ...(head && { head }) }
 }
 
 function sourceOfBlob(blob: Blob, aheadBytes: number): ByteSource {

@@ -185,6 +185,8 @@ export const TEXTS: Texts = {
     fileHeading: 'Eine Datei nachzählen',
     fileStory:
       'Wenn Ihnen jemand anders das Protokoll als Datei gegeben hat, zählen Sie dieses nach: Dann sind Sie von diesen Servern unabhängig. Der Name der Datei endet auf .bel. Die Datei bleibt auf Ihrem Gerät, und Sie brauchen kein Netz.',
+    proofsStory:
+      'Wenn Sie auch eine Datei bekommen haben, die auf .proofs endet, wählen Sie beide Dateien zusammen.',
     file: 'Datei wählen oder hier ablegen',
     stop: 'Anhalten',
     stopped: 'Sie haben das Nachzählen angehalten.',
@@ -203,6 +205,10 @@ export const TEXTS: Texts = {
     agrees: 'Das Nachzählen ergibt das beglaubigte Ergebnis.',
     agreesSoFar: 'Alle bisherigen Stimmzettel sind in Ordnung. Es gibt noch kein Ergebnis.',
     sound: 'Die Datei ist in Ordnung, und ihr Ergebnis folgt aus ihren Stimmzetteln.',
+    soundUnproven: 'Die Datei hat jede Prüfung bestanden, aber ihr Ergebnis ist nicht vollständig bewiesen.',
+    unproven:
+      'Es fehlen Beweise dafür, dass die Treuhänder richtig entschlüsselt haben. Ohne sie könnte ein einzelner Treuhänder Rangfolgen oder Noten verändert haben, aber keine Summe von Stimmen. Die Beweise stehen in einer Datei, die auf .proofs endet. Ältere Abstimmungen haben diese Datei nicht.',
+    irregular: (count) => `Rangfolgen oder Noten, die kein ehrliches Gerät geschrieben hätte: ${count}.`,
     soundSoFar: 'Die Datei ist in Ordnung. Sie hat noch kein Ergebnis.',
     alone:
       'Nur das Netz kann bestätigen, dass dies das vollständige Protokoll der Abstimmung ist. Es antwortet gerade nicht, oder es kennt diese Abstimmung nicht.',
@@ -249,7 +255,7 @@ export const TEXTS: Texts = {
       A13: 'Kein Stimmzettel wurde zweimal eingetragen.',
       A14: 'Jeder Stimmzettel ist von seinem Wähler unterschrieben und beweist, dass er eine erlaubte Auswahl enthält.',
       A15: 'Die verschlüsselte Summe ist die der Stimmzettel, die zählen, also des letzten jedes Wählers, und keiner anderen.',
-      A16: 'Jeder Treuhänder hat seinen Teil dieser Summe richtig und nur einmal entschlüsselt.',
+      A16: 'Jeder Treuhänder, der seinen Teil dieser Summe entschlüsselt hat, tat das nur einmal, und die vorliegenden Beweise sind gültig.',
       A17: 'Beim Entschlüsseln haben so viele Treuhänder mitgewirkt, wie die Abstimmung verlangt.',
       A18: 'Das Ergebnis ist das, was die entschlüsselte Summe sagt.',
       A19: 'Jeder Treuhänder, der die Stimmzettel gemischt hat, hat dieselben Stimmen weitergegeben, nur in anderer Reihenfolge.',
@@ -257,6 +263,7 @@ export const TEXTS: Texts = {
     },
 
     save: 'Das Protokoll als Datei speichern',
+    saveProofs: 'Die Beweise speichern, die zum Protokoll gehören',
     tool: 'Das offizielle Werkzeug von Belenios kann dieselbe Datei prüfen',
     again: 'Eine Datei nachzählen',
     back: 'Zurück zur Abstimmung',

@@ -155,6 +155,7 @@ export const TEXTS = {
     fileHeading: 'Recount a file',
     fileStory:
       'If somebody else gave you the record as a file, recount that one: then you do not depend on these servers. The name of the file ends in .bel. The file stays on your device, and you need no network.',
+    proofsStory: 'If you also got a file that ends in .proofs, choose both files together.',
     file: 'Choose the file, or drop it here',
     stop: 'Stop',
     stopped: 'You stopped the recount.',
@@ -174,6 +175,10 @@ export const TEXTS = {
     agrees: 'The recount gives the certified result.',
     agreesSoFar: 'All ballots so far are in order. There is no result yet.',
     sound: 'The file is in order, and its result follows from its ballots.',
+    soundUnproven: 'The file passed every check, but its result is not fully proven.',
+    unproven:
+      'Some proofs that the trustees decrypted correctly are missing. Without them, one trustee could have changed rankings or grades, but not a sum of votes. The proofs are in a file that ends in .proofs. Older elections do not have this file.',
+    irregular: (count: string) => `Rankings or grades that no honest device would have written: ${count}.`,
     soundSoFar: 'The file is in order. It has no result yet.',
     alone:
       'Only the network can confirm that this is the complete record of the election. It does not answer now, or it does not know this election.',
@@ -205,6 +210,7 @@ export const TEXTS = {
     words: {} as Readonly<Record<string, string>>,
 
     save: 'Save the record as a file',
+    saveProofs: 'Save the proofs that belong with the record',
     tool: 'The official tool of Belenios can check the same file',
     again: 'Recount a file',
     back: 'Back to the election',

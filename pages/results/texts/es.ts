@@ -190,6 +190,7 @@ export const TEXTS: Texts = {
     fileHeading: 'Recuento de un archivo',
     fileStory:
       'Si otra persona le ha dado el registro como archivo, haga el recuento de ese: así no depende de estos servidores. El nombre del archivo termina en .bel. El archivo se queda en su dispositivo, y no hace falta ninguna red.',
+    proofsStory: 'Si también ha recibido un archivo que termina en .proofs, elija los dos archivos a la vez.',
     file: 'Elija el archivo o suéltelo aquí',
     stop: 'Parar',
     stopped: 'Ha parado el recuento.',
@@ -208,6 +209,12 @@ export const TEXTS: Texts = {
     agrees: 'El recuento da el resultado certificado.',
     agreesSoFar: 'Todas las papeletas recibidas hasta ahora están en orden. Todavía no hay resultado.',
     sound: 'El archivo está en orden, y su resultado se deduce de sus papeletas.',
+    soundUnproven:
+      'El archivo ha superado todas las comprobaciones, pero su resultado no está demostrado del todo.',
+    unproven:
+      'Faltan pruebas de que los custodios descifraron correctamente. Sin ellas, un solo custodio podría haber cambiado órdenes de preferencia o calificaciones, pero no una suma de votos. Las pruebas están en un archivo que termina en .proofs. Las votaciones más antiguas no tienen este archivo.',
+    irregular: (count) =>
+      `Órdenes de preferencia o calificaciones que ningún dispositivo honrado habría escrito: ${count}.`,
     soundSoFar: 'El archivo está en orden. Todavía no tiene resultado.',
     alone:
       'Solo la red puede confirmar que este es el registro completo de la votación. Ahora no responde, o no conoce esta votación.',
@@ -252,7 +259,7 @@ export const TEXTS: Texts = {
       A13: 'Ninguna papeleta se ha registrado dos veces.',
       A14: 'Cada papeleta está firmada por su votante y demuestra que contiene una elección permitida.',
       A15: 'La suma cifrada es la de las papeletas que cuentan, la última de cada votante, y de ninguna otra.',
-      A16: 'Cada custodio descifró correctamente su parte de esa suma, y una sola vez.',
+      A16: 'Cada custodio que descifró su parte de esa suma lo hizo una sola vez, y las pruebas disponibles son válidas.',
       A17: 'Han participado en el descifrado tantos custodios como exige la votación.',
       A18: 'El resultado es lo que dice la suma descifrada.',
       A19: 'Cada custodio que mezcló las papeletas devolvió los mismos votos en otro orden.',
@@ -260,6 +267,7 @@ export const TEXTS: Texts = {
     },
 
     save: 'Guardar el registro en un archivo',
+    saveProofs: 'Guardar las pruebas que acompañan al registro',
     tool: 'La herramienta oficial de Belenios puede comprobar el mismo archivo',
     again: 'Recuento de un archivo',
     back: 'Volver a la votación',

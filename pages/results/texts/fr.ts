@@ -190,6 +190,8 @@ export const TEXTS: Texts = {
     fileHeading: 'Recompter un fichier',
     fileStory:
       'Si quelqu’un d’autre vous a donné le registre sous forme de fichier, recomptez celui-là : vous ne dépendez alors pas de ces serveurs. Le nom du fichier se termine par .bel. Le fichier reste sur votre appareil, et il ne faut aucun réseau.',
+    proofsStory:
+      'Si vous avez aussi reçu un fichier qui se termine par .proofs, choisissez les deux fichiers ensemble.',
     file: 'Choisissez le fichier, ou déposez-le ici',
     stop: 'Arrêter',
     stopped: 'Vous avez arrêté le recomptage.',
@@ -208,6 +210,11 @@ export const TEXTS: Texts = {
     agrees: 'Le recomptage donne le résultat certifié.',
     agreesSoFar: 'Tous les bulletins reçus jusqu’ici sont en ordre. Il n’y a pas encore de résultat.',
     sound: 'Le fichier est en ordre, et son résultat découle de ses bulletins.',
+    soundUnproven:
+      'Le fichier a passé toutes les vérifications, mais son résultat n’est pas entièrement prouvé.',
+    unproven:
+      'Il manque des preuves que les dépositaires ont déchiffré correctement. Sans elles, un seul dépositaire aurait pu modifier des classements ou des mentions, mais pas une somme de voix. Les preuves sont dans un fichier qui se termine par .proofs. Les votes plus anciens n’ont pas ce fichier.',
+    irregular: (count) => `Classements ou mentions qu’aucun appareil honnête n’aurait écrits : ${count}.`,
     soundSoFar: 'Le fichier est en ordre. Il n’a pas encore de résultat.',
     alone:
       'Seul le réseau peut confirmer que c’est le registre complet du vote. Il ne répond pas en ce moment, ou il ne connaît pas ce vote.',
@@ -253,7 +260,7 @@ export const TEXTS: Texts = {
       A13: 'Aucun bulletin n’a été inscrit deux fois.',
       A14: 'Chaque bulletin est signé par son électeur et prouve qu’il contient un choix permis.',
       A15: 'La somme chiffrée est celle des bulletins qui comptent, le dernier de chaque électeur, et d’aucun autre.',
-      A16: 'Chaque dépositaire a déchiffré correctement sa part de cette somme, et une seule fois.',
+      A16: 'Chaque dépositaire qui a déchiffré sa part de cette somme l’a fait une seule fois, et les preuves fournies sont valides.',
       A17: 'Autant de dépositaires ont participé au déchiffrement que le vote l’exige.',
       A18: 'Le résultat est ce que dit la somme déchiffrée.',
       A19: 'Chaque dépositaire qui a mélangé les bulletins a rendu les mêmes votes, dans un autre ordre.',
@@ -261,6 +268,7 @@ export const TEXTS: Texts = {
     },
 
     save: 'Enregistrer le registre dans un fichier',
+    saveProofs: 'Enregistrer les preuves qui accompagnent le registre',
     tool: 'L’outil officiel de Belenios peut vérifier le même fichier',
     again: 'Recompter un fichier',
     back: 'Retour au vote',

@@ -69,7 +69,7 @@ describe('the recount of a file in a page', function () {
     choose(archive, async (page) => {
       const verdict = page.getByRole('heading', { level: 2 }).first()
       await page.locator('.panel').waitFor()
-      assert.match(await verdict.innerText(), /in order, and its result follows from its ballots/)
+      assert.match(await verdict.innerText(), /passed every check, but its result is not fully proven/)
       assert.equal(await page.locator('.result caption').innerText(), 'Which <b>colour</b>?')
       assert.deepEqual(await page.locator('.result tbody tr').allInnerTexts(), ['Red\t70', 'Blue\t0'])
       await page.locator('summary').click()

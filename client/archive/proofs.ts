@@ -1,0 +1,23 @@
+/** The factor proofs of a certified record, which belong beside its archive. */
+import { encodeProofsFile, type FactorProofs } from '../../election/index.ts'
+import type { ElectionRecord } from '../../ledger/index.ts'
+
+/** Returns the proofs of an election's decryptions. Undefined if it has none, as before protocol version 4. */
+export function factorProofsOf({
+  draft,
+  electionHash,
+  safeguards,
+}: ElectionRecord & { readonly safeguards?: { readonly factorProofs: FactorProofs['proofs'] } }):
+  | FactorProofs
+  | undefined {
+  const proofs = safeguards?.factorProofs ?? []
+  return electionHash === undefined || proofs.length === 0
+    ? undefined
+    : { uuid: draft.uuid, electionHash, proofs }
+}
+
+/** Returns the content of the file of proofs, which an audit takes with the archive. Undefined if there are none. */
+export function proofsFileOf(record: ElectionRecord): Uint8Array | undefined {
+  const proofs = factorProofsOf(record)
+  return proofs && encodeProofsFile(proofs)
+}

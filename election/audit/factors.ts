@@ -1,0 +1,121 @@
+/**
+ * The part of A16 that an archive cannot prove alone: that the factors of each decryption are the right ones
+ * (`factor-proof.ts`). Their proofs come in a file beside the archive. A decryption without one gets a note.
+ */
+import { equalBytes, listText, ok, type Result, refuse, toHex } from '../../base/index.ts'
+import { encodePoints, POINT_BYTES, type Point } from '../../crypto/index.ts'
+import { exchangeIn } from '../any/exchange.ts'
+import { isEncodedNumbers } from '../any/numbers.ts'
+import { type AnyElection, type AnyQuestion, isNumbers } from '../any/types.ts'
+import { verifyFactors } from '../factor-proof.ts'
+import type { OwnedDecryption } from '../result.ts'
+import { verificationKeys } from '../trustees.ts'
+import type { EncryptedTally } from '../types.ts'
+import type { Findings } from './findings.ts'
+import { decodeProofsFile, type OwnedFactorProof } from './proofs-file.ts'
+import type { AuditReport } from './report.ts'
+import type { SetupParts } from './setup.ts'
+
+/** What an archive has of the decryption, as far as it can be used. */
+export interface Decrypting extends Omit<SetupParts, 'roll'> {
+  readonly tally: EncryptedTally | undefined
+  /** The decryptions whose own proofs are good. */
+  readonly decryptions: readonly OwnedDecryption[]
+  /** The decrypted tally, if the archive has a result and enough decryptions. */
+  readonly points: readonly (readonly Point[])[] | undefined
+}
+
+/** Verifies the proofs of `file`, and notes the decryptions that have none. */
+export function auditFactors(
+  { election, trustees, tally, decryptions, points }: Decrypting,
+  file: Uint8Array | undefined,
+  findings: Findings,
+): Pick<AuditReport, 'unproven' | 'irregular'> {
+  if (election === undefined || trustees === undefined) return {}
+  const read = file === undefined ? ok([]) : proofsFor(election, file)
+  if (!read.ok) findings.fail('A16', read.error.detail)
+  const proofs = new Map(read.ok ? read.value.map(({ owner, proof }) => [owner, proof]) : [])
+  if (tally === undefined) return {}
+  const keys = verificationKeys(trustees)
+  const unproven: number[] = []
+  for (const { owner, decryption } of decryptions) {
+    const proof = proofs.get(owner)
+    if (proof === undefined) unproven.push(owner)
+    else if (!verifyFactors(election, tally, keys[owner - 1]!, decryption.factors, proof))
+      findings.fail(
+        'A16',
+        `trustee ${owner}: the proof of its factors does not verify, so its decryption is false or the file of proofs was forged`,
+      )
+    proofs.delete(owner)
+  }
+  // While an archive grows, the file can be newer.
+  for (const owner of points === undefined ? [] : proofs.keys())
+    findings.fail(
+      'A16',
+      `the file of proofs names trustee ${owner}, but the result has no decryption of this trustee`,
+    )
+  if (unproven.length === 0) return {}
+  unproven.sort((a, b) => a - b)
+  findings.note('A16', unprovenText(election.questions, unproven, file !== undefined))
+  const isRanked = exchangeIn(election.questions) === undefined && election.questions.some(isNumbers)
+  if (!isRanked || points === undefined) return { unproven }
+  const irregular = countIrregular(election.questions, points)
+  findings.note('A16', irregularText(irregular))
+  return { unproven, irregular }
+}
+
+function proofsFor(
+  election: AnyElection,
+  file: Uint8Array,
+): Result<readonly OwnedFactorProof[], { readonly code: string; readonly detail: string }> {
+  const read = decodeProofsFile(file)
+  if (!read.ok) return read
+  const { uuid, electionHash, proofs } = read.value
+  if (uuid === election.uuid && equalBytes(electionHash, election.hash)) return ok(proofs)
+  const other = uuid === election.uuid ? 'another election with the same identifier' : `election ${uuid}`
+  return refuse(
+    'proofs-foreign',
+    `the file of proofs belongs to ${other}; use the one that came with this archive`,
+  )
+}
+
+function unprovenText(
+  questions: readonly AnyQuestion[],
+  owners: readonly number[],
+  hasFile: boolean,
+): string {
+  const who = `${owners.length === 1 ? 'trustee' : 'trustees'} ${listText(owners.map(String))}`
+  const missing = hasFile
+    ? 'the file of proofs has none for them'
+    : 'no file of proofs (.proofs) came with it'
+  return `the archive alone does not prove that ${who} decrypted correctly, and ${missing}; ${riskText(questions)}`
+}
+
+function riskText(questions: readonly AnyQuestion[]): string {
+  if (exchangeIn(questions) !== undefined) return 'one trustee could have made credentials unusable'
+  if (questions.some(isNumbers)) return 'one trustee could have changed rankings or grades'
+  return 'a sum of votes that one trustee alone had changed would still fail A18'
+}
+
+function irregularText(count: number): string {
+  const found = `decrypted rankings or grades that no honest device would have written: ${count}`
+  return count === 0
+    ? found
+    : `${found} (each comes from a false decryption or from a voter's altered device)`
+}
+
+function countIrregular(questions: readonly AnyQuestion[], points: readonly (readonly Point[])[]): number {
+  let count = 0
+  for (const [i, question] of questions.entries()) {
+    if (!isNumbers(question)) continue
+    const encoded = encodePoints(points[i] ?? [])
+    const known = new Map<string, boolean>()
+    for (let at = 0; at < encoded.length; at += POINT_BYTES) {
+      const point = encoded.subarray(at, at + POINT_BYTES)
+      const isRegular = known.get(toHex(point)) ?? isEncodedNumbers(point, question.answers.length)
+      known.set(toHex(point), isRegular)
+      if (!isRegular) count++
+    }
+  }
+  return count
+}

@@ -1,0 +1,101 @@
+/**
+ * The file of factor proofs (`factor-proof.ts`), which lies beside an archive because Belenios' format has no place for
+ * them. docs/protocol.md defines it. It needs no signature, because each proof is verified against the archive. Its
+ * checksum only keeps accidental damage from looking like the fault of a trustee.
+ */
+import {
+  fromHex,
+  fromJson,
+  ok,
+  type Refusal,
+  type Result,
+  refuse,
+  sha256Hex,
+  toHex,
+  utf8,
+} from '../../base/index.ts'
+import { isUuid } from '../election.ts'
+import { FACTOR_PROOF_BYTES } from '../factor-proof.ts'
+import { MAX_TRUSTEES } from '../limits.ts'
+
+const FORMAT = 'psephos-factor-proofs'
+const VERSION = 1
+const HASH_BYTES = 32
+
+/** Maximum length of the file. The proofs of `MAX_TRUSTEES` take 40 kB; the rest is room for white space. */
+export const MAX_PROOFS_FILE_BYTES: number = 128 * 1024
+
+export interface OwnedFactorProof {
+  /** The trustee's number, from 1, as in the archive. */
+  readonly owner: number
+  readonly proof: Uint8Array
+}
+
+export interface FactorProofs {
+  readonly uuid: string
+  /** SHA-256 of the election's JSON. */
+  readonly electionHash: Uint8Array
+  readonly proofs: readonly OwnedFactorProof[]
+}
+
+/** Returns the JSON value of the file, with the proofs in the order of their owners. */
+export function proofsJson({ uuid, electionHash, proofs }: FactorProofs): object {
+  const sorted = [...proofs].sort((a, b) => a.owner - b.owner)
+  return {
+    format: FORMAT,
+    version: VERSION,
+    election: uuid,
+    electionHash: toHex(electionHash),
+    proofs: sorted.map(({ owner, proof }) => ({ owner, proof: toHex(proof) })),
+    checksum: checksumOf({ uuid, electionHash, proofs: sorted }),
+  }
+}
+
+/** Writes the file: compact JSON and a line feed. */
+export function encodeProofsFile(proofs: FactorProofs): Uint8Array {
+  return utf8(`${JSON.stringify(proofsJson(proofs))}\n`)
+}
+
+/** Reads any bytes. The detail of a refusal is a whole sentence about the file. Does not verify the proofs. */
+export function decodeProofsFile(bytes: Uint8Array): Result<FactorProofs, Refusal<'proofs-malformed'>> {
+  const fault = (what: string): Result<never, Refusal<'proofs-malformed'>> =>
+    refuse('proofs-malformed', `the file of proofs ${what}`)
+  const json = fieldsOf(bytes.length > MAX_PROOFS_FILE_BYTES ? undefined : fromJson(bytes))
+  if (json.format !== FORMAT)
+    return fault('is damaged, or is another kind of file; export the election again')
+  if (json.version !== VERSION) return fault(`is not of version ${VERSION}; use a newer release of psephos`)
+  const { election: uuid, checksum } = json
+  const electionHash = bytesOf(json.electionHash, HASH_BYTES)
+  const proofs = proofsIn(json.proofs)
+  if (typeof uuid === 'string' && isUuid(uuid) && electionHash !== undefined && proofs !== undefined) {
+    const read = { uuid, electionHash, proofs }
+    if (checksum === checksumOf(read)) return ok(read)
+  }
+  return fault('is damaged; export the election again')
+}
+
+/** Reads the list of proofs, whose owners must ascend. */
+function proofsIn(list: unknown): readonly OwnedFactorProof[] | undefined {
+  if (!Array.isArray(list)) return undefined
+  const proofs: OwnedFactorProof[] = []
+  for (const { owner, proof: text } of list.map(fieldsOf)) {
+    const proof = bytesOf(text, FACTOR_PROOF_BYTES)
+    if (proof === undefined || typeof owner !== 'number' || !Number.isInteger(owner)) return undefined
+    if (owner <= (proofs.at(-1)?.owner ?? 0) || owner > MAX_TRUSTEES) return undefined
+    proofs.push({ owner, proof })
+  }
+  return proofs
+}
+
+function checksumOf({ uuid, electionHash, proofs }: FactorProofs): string {
+  const owned = proofs.map(({ owner, proof }) => `${owner}:${toHex(proof)}`)
+  return sha256Hex([FORMAT, VERSION, uuid, toHex(electionHash), owned.join(',')].join('|'))
+}
+
+function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
+}
+
+function bytesOf(text: unknown, length: number): Uint8Array | undefined {
+  return typeof text === 'string' ? fromHex(text, length) : undefined
+}

@@ -1,0 +1,106 @@
+/** A trustee that sends false factors with proofs that Belenios accepts, and a ranked election that it decrypts. */
+import { unwrap } from '../../../base/index.ts'
+import {
+  encodePoint,
+  GENERATOR,
+  hashToScalar,
+  modOrder,
+  multiply,
+  ORDER,
+  pointsToHex,
+  pointToHex,
+  type Random,
+  randomScalar,
+} from '../../../crypto/index.ts'
+import {
+  anyDecryptionJson,
+  anyResultJson,
+  computeAnyResult,
+  createShuffle,
+  encodeRow,
+  shuffleJson,
+  withNumbers,
+} from '../../../election/any/index.ts'
+import {
+  type AnyElection,
+  createPartialDecryption,
+  type EncryptedTally,
+  ownedDecryptionJson,
+  type PartialDecryption,
+  payloadHash,
+  writeArchive,
+} from '../../../election/index.ts'
+import { invert } from '../../../election/result.ts'
+import { aTalliedBoardOfAnyType } from './any-election.ts'
+import { seeded } from './builders.ts'
+
+/** Chooses each factor after its challenge, so that the proof of Belenios verifies although the factor is false. */
+export function aFalseDecryption(
+  { fingerprint }: Pick<AnyElection, 'fingerprint'>,
+  tally: EncryptedTally,
+  key: bigint,
+  random: Random,
+): PartialDecryption {
+  const prefix = `decrypt|${fingerprint}|${pointToHex(multiply(GENERATOR, key))}|`
+  const rows = tally.ciphertexts.map((row) =>
+    row.map(({ alpha }) => {
+      const [w, shift] = [randomScalar(random), multiply(GENERATOR, randomScalar(random))]
+      const challenge = hashToScalar(
+        prefix + pointsToHex([multiply(GENERATOR, w), multiply(alpha, w).add(shift)]).join(','),
+      )
+      const factor = encodePoint(multiply(alpha, key).add(multiply(shift, invert(challenge, ORDER))))
+      return { factor, proof: { challenge, response: modOrder(w - key * challenge) } }
+    }),
+  )
+  return {
+    factors: rows.map((row) => row.map(({ factor }) => factor)),
+    proofs: rows.map((row) => row.map(({ proof }) => proof)),
+  }
+}
+
+export interface DecryptedRanking {
+  readonly election: AnyElection
+  /** After the shuffles. */
+  readonly tally: EncryptedTally
+  readonly keys: readonly bigint[]
+  readonly decryptions: readonly PartialDecryption[]
+  readonly archive: Uint8Array
+  /** The archive before the second trustee decrypted. */
+  readonly earlier: Uint8Array
+}
+
+/** Three voters rank three answers, and two trustees decrypt. The trustee with the number `cheat` sends false factors. */
+export function aDecryptedRanking(cheat?: number): DecryptedRanking {
+  const questions = [
+    { type: 'NonHomomorphic', question: 'Which?', answers: ['Red', 'Green', 'Blue'] },
+  ] as const
+  const votes = [0, 1, 2].map((voter) => ({ voter, answers: [[1, 2, 3]] }))
+  const { board, election, trustees, keys, ...tallied } = aTalliedBoardOfAnyType({
+    questions,
+    voters: 3,
+    votes,
+  })
+  const random = seeded('the trustees of a ranking')
+  let { tally } = tallied
+  for (const owner of [1, 2]) {
+    const shuffle = createShuffle(election, tally.ciphertexts.map(encodeRow), random)
+    const json = shuffleJson(shuffle)
+    board.append('Shuffle', json, ownedDecryptionJson(owner, payloadHash(json)))
+    tally = withNumbers(tally, questions, shuffle.ciphertexts)!
+  }
+  board.append('EndShuffles')
+  const decryptions = keys.map((key, i) =>
+    (i + 1 === cheat ? aFalseDecryption : createPartialDecryption)(election, tally, key, random),
+  )
+  const owned = decryptions.map((decryption, i) => ({ owner: i + 1, decryption }))
+  const [earlier] = owned.map(({ owner, decryption }) => {
+    const json = anyDecryptionJson(questions, decryption)
+    board.append('PartialDecryption', json, ownedDecryptionJson(owner, payloadHash(json)))
+    return writeArchive(0, board.entries)
+  })
+  board.append(
+    'Result',
+    anyResultJson(questions, unwrap(computeAnyResult(questions, trustees, tally, owned, 3n))),
+  )
+  return { election, tally, keys, decryptions, earlier: earlier!, archive: writeArchive(0, board.entries) }
+}

@@ -7,9 +7,7 @@ export function factorProofsOf({
   draft,
   electionHash,
   safeguards,
-}: ElectionRecord & { readonly safeguards?: { readonly factorProofs: FactorProofs['proofs'] } }):
-  | FactorProofs
-  | undefined {
+}: ElectionRecord): FactorProofs | undefined {
   const proofs = safeguards?.factorProofs ?? []
   return electionHash === undefined || proofs.length === 0
     ? undefined

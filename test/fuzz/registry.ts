@@ -43,6 +43,7 @@ export const EXCEPTIONS: Readonly<Record<string, string>> = {
  */
 export const READERS: Readonly<Record<string, string>> = {
   'election/ceremony/share.ts openShare': 'shareWithin',
+  'office/audit/proofs.ts readProofs': 'decodeProofsFile',
   'client/blocks.ts readBlocks': 'decodeCertifiedBlock, decodeBlock',
   'client/blocks.ts readOldBlocks': 'decodeCertifiedBlock, decodeBlock',
   'client/voter.ts openLightClient': 'parseGenesis, openLightStore',

@@ -58,7 +58,10 @@ function audited(options: ToolElectionOptions): {
     assert.deepEqual(lines(false), [])
     assert.equal(report.ok, true)
     assert.equal(resultJson(report.result!), result)
-    return { archive, notes: lines(true).join('\n'), result }
+    // The tool makes no factor proofs.
+    assert.notEqual(report.unproven, undefined)
+    const notes = lines(true).map((line) => line.replace(/(^A16 |; )the archive alone .*/, ''))
+    return { archive, notes: notes.filter((line) => line !== '').join('\n'), result }
   })
 }
 

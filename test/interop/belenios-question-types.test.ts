@@ -217,8 +217,11 @@ describe('elections of other types than the ledger’s', function () {
       }),
     })
     assert.deepEqual(
-      auditArchive(archive).checks.filter(({ ok, detail }) => !ok || detail !== undefined),
-      [],
+      auditArchive(archive)
+        .checks.filter(({ ok, detail }) => !ok || detail !== undefined)
+        .map(({ id, ok }) => [id, ok]),
+      // The note that no factor proofs came with the archive.
+      [['A16', true]],
     )
     assert.deepEqual(refusedByTool(archive), [])
   })

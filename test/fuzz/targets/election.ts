@@ -1,5 +1,6 @@
 /** Decoders of the Belenios protocol: JSON of the board, compact forms, ceremonies. */
 
+import { decodeProofsFile } from '../../../election/audit/proofs-file.ts'
 import { decodeProof, encodeProof } from '../../../election/compact.ts'
 import { parsePartialDecryption } from '../../../election/decryption.ts'
 import {
@@ -26,7 +27,18 @@ export function boardFiles(): readonly Target[] {
   const both = [whole, weighted]
   const events = textsOf('event', () => true)
   const setup = setupJson(hash(1), hash(2), hash(3))
+  const proofs = [1, 3].map((owner) => ({ owner, proof: new Uint8Array(64).fill(owner) }))
+  const proofsFile = election.encodeProofsFile({ uuid: whole.election.uuid, electionHash: hash(5), proofs })
   return [
+    ofBytes(
+      {
+        name: 'file of factor proofs',
+        covers: 'election/audit/proofs-file.ts decodeProofsFile',
+        form: 'json',
+        samples: [proofsFile],
+      },
+      decodeProofsFile,
+    ),
     ofText(
       { name: 'event of the board', covers: 'election/events.ts parseEvent', samples: events.slice(0, 8) },
       parseEvent,

@@ -239,6 +239,7 @@ describe('psephos audit', () => {
       'election',
       'ballots',
       'checks',
+      'unproven',
       'results',
       'seconds',
       'ballotsPerSecond',

@@ -145,9 +145,12 @@ describe('the audit of lists, rankings and grades', () => {
       anArchiveOfAnyType({ questions: [RANKING], voters: 3, votes: VOTES, trustees: 3, shufflers: [3, 1] }),
     )
     assert.equal(failures(files), '')
-    assert.deepEqual(messages(files, true), [
-      'A20 only trustees 1 and 3 shuffled, and could find out who voted what; to decrypt, more trustees are needed',
-    ])
+    assert.deepEqual(
+      messages(files, true).filter((note) => !note.startsWith('A16 the archive alone')),
+      [
+        'A20 only trustees 1 and 3 shuffled, and could find out who voted what; to decrypt, more trustees are needed',
+      ],
+    )
   })
 
   it('reads numbers from any point that a voter encrypts', () => {

@@ -155,7 +155,10 @@ describe('the audit', () => {
       notes('tallied'),
       /^A05 not there yet: Result\nA17 .*trustee 2\): 0 of 1 decryptions\nA18 not there yet$/,
     )
-    assert.match(notes('decrypted'), /^A05 not there yet: Result\nA18 not there yet$/)
+    assert.match(
+      notes('decrypted'),
+      /^A05 not there yet: Result\nA16 the archive alone .*\nA18 not there yet$/,
+    )
     assert.equal(notes('result'), '')
   })
 

@@ -1,6 +1,7 @@
 /** The addresses for software, over a chain in memory: what they say, what proves it, and their errors. */
 import { strict as assert } from 'node:assert'
 import { fromBase64, unwrap } from '../../../base/index.ts'
+import { proofsFileOf } from '../../../client/index.ts'
 import { decodeCertificate, verifyCertificate } from '../../../consensus/index.ts'
 import {
   blockId,
@@ -18,6 +19,7 @@ import { aPeer, viewOf } from '../../support/certified-peers.ts'
 import {
   aChain,
   aDraft,
+  aGenesis,
   anOpenElection,
   aPaperCount,
   extend,
@@ -170,5 +172,20 @@ describe('the addresses for software', () => {
     assert.equal((await jsonOf(early, 'elections.json', 503)).error.code, 'unavailable')
     const written = await api('elections.json', false)
     assert.equal(written.status, 405)
+  })
+})
+
+describe('the address of factor proofs', () => {
+  it('gives the file that an export writes, and an error before protocol version 4', async () => {
+    for (const protocolVersion of [3, 4]) {
+      const chain = aChain(aGenesis({ protocolVersion }))
+      aTalliedPoll(chain)
+      const { api } = await anApi(chain)
+      const [{ uuid }] = (await jsonOf(api, 'elections.json')).elections
+      const address = `elections/${uuid}/proofs.json`
+      if (protocolVersion === 3) assert.equal((await jsonOf(api, address, 404)).error.code, 'no-proofs')
+      else
+        assert.equal(await textOf(api, address), Buffer.from(proofsFileOf(recordOf(chain, uuid))!).toString())
+    }
   })
 })

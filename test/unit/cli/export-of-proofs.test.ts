@@ -26,7 +26,7 @@ function withTallied(protocolVersion: number, use: (tallied: Tallied) => Promise
     [0, 1].map((voter) =>
       b.cast(
         anAnyBallot(chain, uuid, voter, [
-          [1, 0],
+          [0, 1, 0],
           [1, 2, 3],
         ]),
       ),

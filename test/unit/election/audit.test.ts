@@ -159,7 +159,7 @@ describe('the audit', () => {
       notes('decrypted'),
       /^A05 not there yet: Result\nA16 the archive alone .*\nA18 not there yet$/,
     )
-    assert.equal(notes('result'), '')
+    assert.match(notes('result'), /^A16 the archive alone .*$/)
   })
 
   it('accepts the archive after each of its events, and a cut anywhere else as little as a damaged one', () => {

@@ -163,6 +163,11 @@ export class Chain {
     return this.#isVerifiedElsewhere(id) || this.#verified.has(id)
   }
 
+  /** Whether a final block has this transaction. The index knows 8 bytes of each id, so blocks must not depend on this. */
+  async isFinal(id: Uint8Array): Promise<boolean> {
+    return (await this.#dependencies.store.places(id)).length > 0
+  }
+
   /** Builds a block on top of the head. Also returns the candidates that the ledger rejected, with the reasons. */
   async build(
     candidates: readonly Decoded[],

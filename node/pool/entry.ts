@@ -65,6 +65,7 @@ export const MAY_BECOME_VALID: ReadonlySet<RejectionCode> = new Set<RejectionCod
   'not-open',
   'unknown-motion',
   'wrong-version',
+  'too-often',
 ])
 
 /** Whether a transaction with this outcome is invalid in every state, so that no honest peer forwards it. */

@@ -8,6 +8,8 @@ export interface Held {
   entry: PoolEntry
   /** The head's height when the ledger's cheap checks passed. */
   readonly height: number
+  /** What these checks answered. */
+  readonly admission: PoolOutcome
   isArriving: boolean
   /** Its place in the line of its election, while it waits for a block. */
   link: Link<PoolEntry> | undefined

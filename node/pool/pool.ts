@@ -3,38 +3,30 @@
  * peer's budget, and the ledger's cheap rules. Then it verifies proofs through a bounded queue (T10). The chain knows which transactions are verified, so that
  * gossip, proposal and execution together verify a ballot once.
  */
-import { assert, Budget, RecentMap, type Result } from '../../base/index.ts'
-import type { Decoded, FindBelenios, Rejection, Transaction } from '../../ledger/index.ts'
-import {
-  beleniosElection,
-  carried,
-  checkTransaction,
-  decodeSparing,
-  electionRecord,
-  isOnBoard,
-} from '../../ledger/index.ts'
+import { assert, Budget, RecentMap } from '../../base/index.ts'
+import type { Decoded, FindBelenios, Rejection } from '../../ledger/index.ts'
+import { beleniosElection, carried, decodeSparing, electionRecord } from '../../ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
 import {
   MAX_PEER_BUDGETS,
   MAX_POOL_BYTES,
+  MAX_POOL_EARLY,
   MAX_POOL_TRANSACTIONS,
   MAX_REFUSED_IDS,
   MAX_SUBMITTED_JOBS,
-  MAX_VERIFIER_JOBS,
   PEER_TRANSACTIONS_BURST,
   PEER_TRANSACTIONS_PER_SECOND,
-  VALIDATORS_RESERVE,
   WRONG_ACCELERATOR_TRANSACTIONS,
 } from '../limits.ts'
 import type { Meter, QueueFill } from '../meter.ts'
-import { Arrivals, type Sender } from './arrivals.ts'
-import { PoolShares, shareOf } from './elections.ts'
+import { admissionOf, COME_LATER, EARLY } from './admission.ts'
+import type { Sender } from './arrivals.ts'
+import { shareOf } from './elections.ts'
 import {
   areSparse,
   detached,
-  isAboutValidators,
   isNeverValid,
   MAY_BECOME_VALID,
   type PoolEntry,
@@ -43,14 +35,15 @@ import {
   slotOf,
 } from './entry.ts'
 import { type Held, KNOWN, outcomesOf, type Received } from './held.ts'
-import { Slots } from './slots.ts'
+import { type PoolLimits, PoolSpace } from './space.ts'
 import { type Verification, type VerificationDependencies, verifyEntries } from './verification.ts'
 
 /** Tests can lower the limits. */
-export type PoolOptions = Partial<Record<'maxTransactions' | 'maxBytes' | 'maxSubmitted', number>>
-const LIMITS: Required<PoolOptions> = {
+export type PoolOptions = Partial<PoolLimits>
+const LIMITS: PoolLimits = {
   maxTransactions: MAX_POOL_TRANSACTIONS,
   maxBytes: MAX_POOL_BYTES,
+  maxEarly: MAX_POOL_EARLY,
   /** When so many ballots wait for verification, clients get the answer `busy`. */
   maxSubmitted: MAX_SUBMITTED_JOBS,
 }
@@ -63,12 +56,11 @@ export class Pool {
   readonly #dependencies: PoolDependencies
   readonly #chain: Chain
   readonly #clock: Clock
-  readonly #limits: Required<PoolOptions>
+  readonly #space: PoolSpace
   /** The transactions that wait or are being verified, by id. */
   readonly #held = new Map<string, Held>()
-  readonly #arrivals = new Arrivals()
-  readonly #shares = new PoolShares()
-  readonly #slots = new Slots()
+  /** Ids of the waiting ballots that came too early (`EARLY`). */
+  readonly #early = new Set<string>()
   readonly #refused = new RecentMap<PoolOutcome>(MAX_REFUSED_IDS)
   readonly #budget = new Budget({
     perSecond: PEER_TRANSACTIONS_PER_SECOND,
@@ -77,41 +69,39 @@ export class Pool {
   })
   readonly #listeners: ((entry: PoolEntry) => void)[] = []
   readonly #electionBy: FindBelenios = (uuid) => beleniosElection(this.#chain.state(), uuid)
-  #waiting = 0
-  #bytes = 0
-  #ballots = 0
 
   constructor(options: PoolOptions, dependencies: PoolDependencies) {
     this.#chain = dependencies.chain
     this.#dependencies = dependencies
     this.#clock = dependencies.clock
-    this.#limits = { ...LIMITS, ...options }
+    this.#space = new PoolSpace({ ...LIMITS, ...options })
     this.#chain.relyOn((id) => this.get(id)?.transaction.kind === 'ballot')
   }
 
   get size(): number {
-    return this.#waiting
+    return this.#space.waiting.count
   }
 
   /** How many of the waiting transactions are ballots. */
   get ballots(): number {
-    return this.#ballots
+    return this.#space.waiting.ballots
   }
 
   get bytes(): number {
-    return this.#bytes
+    return this.#space.waiting.bytes
   }
 
   get verifying(): number {
-    return this.#arrivals.count
+    return this.#space.arrivals.count
   }
 
   queues(): readonly [QueueFill, QueueFill] {
-    const length = this.#waiting + this.#arrivals.count
-    const bytes = this.#bytes + this.#arrivals.bytes
+    const { waiting, arrivals, limits } = this.#space
+    const length = waiting.count + arrivals.count
+    const bytes = waiting.bytes + arrivals.bytes
     return [
-      { queue: 'pool transactions', length, limit: this.#limits.maxTransactions },
-      { queue: 'pool bytes', length: bytes, limit: this.#limits.maxBytes },
+      { queue: 'pool transactions', length, limit: limits.maxTransactions },
+      { queue: 'pool bytes', length: bytes, limit: limits.maxBytes },
     ]
   }
 
@@ -141,11 +131,12 @@ export class Pool {
     const candidates: Decoded[] = []
     const voters = new Set<Slot | undefined>()
     let bytes = 0
-    for (const entry of this.#shares.inTurn()) {
-      if (entry.transaction.kind === 'ballot' && this.#slots.isShared(entry)) {
+    for (const entry of this.#space.shares.inTurn()) {
+      if (entry.transaction.kind === 'ballot' && this.#space.slots.isShared(entry)) {
         if (voters.has(entry.slot)) continue
         voters.add(entry.slot)
       }
+      if (this.#early.size > 0 && this.#early.has(entry.id) && this.#admission(entry) === EARLY) continue
       if (candidates.length >= maxTransactions || bytes + entry.bytes.length > maxBytes) break
       candidates.push(entry)
       bytes += entry.bytes.length
@@ -193,7 +184,7 @@ export class Pool {
     const received: Received[] = []
     for (const offered of all) received.push(this.#receive(offered, from, isOurs, arriving))
     // One promise for all that are verified together, because promises for each ballot would take longer than these steps.
-    for (const { entries, done } of verifyEntries(arriving, this.#dependencies)) {
+    for (const { entries, done } of verifyEntries(arriving, from, this.#dependencies)) {
       const settled = done
         .then((results) => this.#settleAll(entries, results, from))
         .finally(() => this.#leave(entries, from))
@@ -219,8 +210,8 @@ export class Pool {
     const transaction = form.value
     // Check capacity before costly work, because under overload most transactions are refused and sent again.
     if (
-      !this.#mayArrive(transaction, bytes.length, from, isOurs) ||
-      !this.#mayWait(transaction, bytes.length)
+      !this.#space.mayArrive(transaction, bytes.length, from, isOurs) ||
+      !this.#space.mayWait(transaction, bytes.length)
     ) {
       if (transaction.kind === 'ballot') this.#dependencies.meter.turnedAway(1)
       return BUSY
@@ -231,56 +222,45 @@ export class Pool {
     const known = earlier?.link === undefined ? this.#refused.get(id) : KNOWN
     if (known !== undefined) return known
     if (earlier !== undefined) return { repeats: earlier }
-    const cheap = this.#refusal(decoded)
-    if (cheap !== undefined) return cheap
+    const admission = this.#admission(decoded)
+    if (admission.code !== 'accepted') return admission
     const slot = slotOf(transaction, this.#chain.state())
     // Names each field, because V8 is slow to add fields to a copy that `...` has made.
     const entry: PoolEntry = { transaction, bytes, hash: decoded.hash, id, isOurs, slot, accelerator }
-    if (this.#slots.isFull(entry)) return SLOT_FULL
+    const crowded = this.#crowding(entry, admission)
+    if (crowded !== undefined) return crowded
     const height = this.#chain.height()
     const one: Held = {
       entry,
       height,
+      admission,
       isArriving: true,
       link: undefined,
       settled: undefined,
       outcome: undefined,
     }
     this.#held.set(id, one)
-    this.#arrivals.note(from, bytes.length, 1)
+    this.#space.arrivals.note(from, bytes.length, 1)
     arriving.push(one)
     return one
   }
 
-  #check(transaction: Transaction): Result<void, Rejection> {
-    const state = this.#chain.state()
-    return checkTransaction(state, transaction, Math.max(this.#clock.now(), state.head.time + 1))
+  #admission(decoded: Decoded): PoolOutcome {
+    return admissionOf(decoded, this.#chain.state(), this.#clock.now())
   }
 
-  /** Whether the pool has space to verify one more transaction of this sender. */
-  #mayArrive(transaction: Transaction, size: number, from: Sender, isOurs: boolean): boolean {
-    const { maxTransactions, maxBytes, maxSubmitted } = this.#limits
-    const usable = isAboutValidators(transaction) ? 1 : 1 - VALIDATORS_RESERVE
-    const free = Math.ceil(usable * maxTransactions) - this.#waiting - this.#arrivals.count
-    const bytes = Math.ceil(usable * maxBytes) - this.#bytes - this.#arrivals.bytes
-    // Ballots from other nodes take priority over those from clients. Otherwise proposals would name many transactions
-    // that other nodes do not have yet. This node's own transactions do not wait for either.
-    const jobs = (isOurs ? maxSubmitted : MAX_VERIFIER_JOBS) - this.#arrivals.count
-    const count = from === undefined ? free : Math.min(free, jobs)
-    return this.#arrivals.hasRoom(from, size, { count, bytes })
+  /** The answer to a transaction whose slot is full. The pool asks before the verification and after it. */
+  #crowding(entry: PoolEntry, admission: PoolOutcome): PoolOutcome | undefined {
+    const isFull = this.#space.slots.isFull(entry)
+    if (admission === EARLY)
+      return isFull || this.#early.size >= this.#space.limits.maxEarly ? COME_LATER : undefined
+    return isFull ? SLOT_FULL : undefined
   }
 
-  /** Whether the share of a transaction has space for it. */
-  #mayWait(transaction: Transaction, size: number): boolean {
-    const count = this.#limits.maxTransactions - this.#waiting
-    const bytes = this.#limits.maxBytes - this.#bytes
-    return this.#shares.hasRoom(shareOf(transaction), size, { count, bytes })
-  }
-
-  /** The answer to a verified transaction whose slot or share has filled during its verification. */
-  #crowding(entry: PoolEntry): PoolOutcome | undefined {
-    if (this.#slots.isFull(entry)) return SLOT_FULL
-    return this.#mayWait(entry.transaction, entry.bytes.length) ? undefined : BUSY
+  /** The answer to a valid transaction. Its slot and its share may have filled during the verification. */
+  #placed(entry: PoolEntry, admission: PoolOutcome): PoolOutcome {
+    if (!this.#space.mayWait(entry.transaction, entry.bytes.length)) return BUSY
+    return this.#crowding(entry, admission) ?? admission
   }
 
   #settleAll(entries: readonly Held[], results: readonly Verification[], from: string | undefined): void {
@@ -294,10 +274,11 @@ export class Pool {
     const { entry, height } = one
     if (fault !== undefined && isNeverValid(fault.code)) this.#refused.set(entry.id, fault)
     const hasMoved = this.#chain.height() !== height
-    const refused = fault ?? (hasMoved ? this.#refusal(entry) : undefined) ?? this.#crowding(entry)
-    if (refused === undefined)
+    const admission = fault ?? (hasMoved ? this.#admission(entry) : one.admission)
+    const outcome = admission.code === 'accepted' ? this.#placed(entry, admission) : admission
+    if (outcome === EARLY) this.#early.add(entry.id)
+    if (outcome.code === 'accepted')
       this.#take(one, accelerator === 'right' ? entry : { ...entry, accelerator: made })
-    const outcome = refused ?? TAKEN
     if (accelerator !== 'wrong') return outcome
     if (from !== undefined) this.#budget.take(from, WRONG_ACCELERATOR_TRANSACTIONS, this.#clock.monotonic())
     return { ...outcome, hasWrongAccelerator: true }
@@ -306,61 +287,44 @@ export class Pool {
   #leave(entries: readonly Held[], from: Sender): void {
     for (const one of entries) {
       one.isArriving = false
-      this.#arrivals.note(from, one.entry.bytes.length, -1)
+      this.#space.arrivals.note(from, one.entry.bytes.length, -1)
       if (one.link === undefined) this.#held.delete(one.entry.id)
     }
-  }
-
-  /** The ledger's reason to refuse a transaction at this head. A ballot that is already on the board is `known`, not an error. */
-  #refusal({ transaction, hash }: Decoded): PoolOutcome | undefined {
-    const checked = this.#check(transaction)
-    if (checked.ok) return undefined
-    if (transaction.kind === 'ballot' && isOnBoard(this.#chain.state(), transaction.ballot.uuid, hash)) {
-      return { code: 'known', detail: 'on the board already' }
-    }
-    return checked.error
   }
 
   #take(one: Held, entry: PoolEntry): void {
     assert(one.link === undefined, 'a transaction waits once')
     one.entry = entry
-    one.link = this.#shares.add(entry)
-    this.#count(entry, 1)
+    one.link = this.#space.add(entry)
     for (const listener of this.#listeners) listener(entry)
   }
 
   #remove(id: string): void {
     const one = this.#held.get(id)
     if (one?.link === undefined) return
-    this.#shares.remove(one.link)
+    this.#space.remove(one.link)
     one.link = undefined
-    this.#count(one.entry, -1)
+    if (this.#early.size > 0) this.#early.delete(id)
     if (!one.isArriving) this.#held.delete(id)
-  }
-
-  /** Counts a transaction that begins (1) or ends (-1) to wait. */
-  #count(entry: PoolEntry, change: 1 | -1): void {
-    this.#slots.count(entry, change)
-    this.#waiting += change
-    this.#bytes += change * entry.bytes.length
-    if (entry.transaction.kind === 'ballot') this.#ballots += change
-    assert(this.#bytes >= 0, 'the pool counts its bytes')
   }
 
   /** Removes the transactions that the block made final or invalid. Only a change of phase makes a ballot invalid. */
   afterCommit(committed: Committed): void {
     const { transactions } = committed.block
     for (const { id } of transactions) this.#remove(id)
-    this.#shares.served(new Set(transactions.map(({ transaction }) => shareOf(transaction))))
+    this.#space.shares.served(new Set(transactions.map(({ transaction }) => shareOf(transaction))))
     const takesBallots = (uuid: string): boolean => {
       const phase = electionRecord(committed.state, uuid)?.phase
       return phase === 'open' || phase === 'frozen'
     }
-    for (const { id, transaction } of this.#shares.doubtful(takesBallots))
-      if (transaction.kind === 'ballot' || !this.#check(transaction).ok) this.#remove(id)
+    for (const entry of this.#space.shares.doubtful(takesBallots))
+      if (entry.transaction.kind === 'ballot' || this.#admission(entry).code !== 'accepted')
+        this.#remove(entry.id)
   }
 }
 
-const BUSY: PoolOutcome = { code: 'busy', detail: 'the pool, or the share of this election, is full' }
+const BUSY: PoolOutcome = {
+  code: 'busy',
+  detail: 'the pool, or the share of this election or sender, is full',
+}
 const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
-const TAKEN: PoolOutcome = { code: 'accepted', detail: 'waiting for a block' }

@@ -1,10 +1,17 @@
 /** The costly checks of new transactions: proofs and signatures. Ballots are verified in batches. */
 import { assert } from '../../base/index.ts'
 import type { BallotOutcome } from '../../election/index.ts'
-import { beleniosElection, dependsOnState, verifyTransaction } from '../../ledger/index.ts'
-import type { CommonParts } from '../chain/chain.ts'
+import {
+  beleniosElection,
+  dependsOnState,
+  protocolVersionAt,
+  type TransactionKind,
+  verifyTransaction,
+} from '../../ledger/index.ts'
+import type { Chain, CommonParts } from '../chain/chain.ts'
 import { MAX_VERIFIER_BATCH } from '../limits.ts'
 import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
+import type { Sender } from './arrivals.ts'
 import type { PoolEntry, PoolOutcome } from './entry.ts'
 
 export interface VerificationDependencies extends Pick<CommonParts, 'clock' | 'chain'> {
@@ -18,6 +25,22 @@ export interface Verification extends Pick<BallotOutcome, 'accelerator' | 'made'
 
 const VALID: Verification = { accelerator: 'none' }
 
+/** Before this protocol version, the ledger can drop transactions of these kinds, and then takes them a second time. */
+const STEPS_VERSION = 4
+const REPEATABLE: ReadonlySet<TransactionKind> = new Set([
+  'rollChunk',
+  'rollSignature',
+  'mixingPart',
+  'motion',
+  'approval',
+])
+
+const REPEATED: PoolOutcome = {
+  code: 'wrong-step',
+  detail:
+    'this transaction was final before, and is not taken again; to go back to an earlier roll, another registrar must publish it',
+}
+
 /** Transactions that are verified together. */
 export interface Verifying<T> {
   readonly entries: readonly T[]
@@ -28,6 +51,7 @@ export interface Verifying<T> {
 /** Verifies the transactions that are not known to be valid: ballots in batches, others one after the other. The chain remembers the others if they are valid, and asks the pool about ballots. */
 export function verifyEntries<T extends { readonly entry: PoolEntry }>(
   all: readonly T[],
+  from: Sender,
   dependencies: VerificationDependencies,
 ): readonly Verifying<T>[] {
   const { chain } = dependencies
@@ -35,8 +59,9 @@ export function verifyEntries<T extends { readonly entry: PoolEntry }>(
   const ballots: T[] = []
   const others: T[] = []
   for (const one of all) {
-    if (chain.isVerified(one.entry.id)) known.push(one)
-    else if (one.entry.transaction.kind === 'ballot') ballots.push(one)
+    const { transaction, id } = one.entry
+    if (chain.isVerified(id) && !REPEATABLE.has(transaction.kind)) known.push(one)
+    else if (transaction.kind === 'ballot') ballots.push(one)
     else others.push(one)
   }
   const groups: Verifying<T>[] = []
@@ -51,20 +76,38 @@ export function verifyEntries<T extends { readonly entry: PoolEntry }>(
   }
   let last: Promise<readonly Verification[]> = Promise.resolve([])
   for (const one of others) {
-    last = last.then(async () => [await verifyOther(one.entry, dependencies)])
+    last = last.then(async () => [await verifyOther(one.entry, from, dependencies)])
     groups.push({ entries: [one], done: last })
   }
   return groups
 }
 
 async function verifyOther(
-  { transaction, id }: PoolEntry,
+  entry: PoolEntry,
+  from: Sender,
   { chain, clock }: VerificationDependencies,
 ): Promise<Verification> {
-  const verified = verifyTransaction(chain.state(), transaction)
-  if (verified.ok && !dependsOnState(transaction.kind)) chain.rememberVerified(id)
-  await clock.pause()
-  return verified.ok ? VALID : { ...VALID, fault: verified.error }
+  const { transaction, id } = entry
+  if (!chain.isVerified(id)) {
+    const verified = verifyTransaction(chain.state(), transaction)
+    if (verified.ok && !dependsOnState(transaction.kind)) chain.rememberVerified(id)
+    await clock.pause()
+    if (!verified.ok) return { ...VALID, fault: verified.error }
+  }
+  return (await isRepeated(entry, from, chain)) ? { ...VALID, fault: REPEATED } : VALID
+}
+
+/** Whether a transaction was final before, on a network whose ledger would take it again from any stranger. */
+async function isRepeated(
+  { transaction: { kind }, hash }: PoolEntry,
+  from: Sender,
+  chain: Chain,
+): Promise<boolean> {
+  if (!REPEATABLE.has(kind) || protocolVersionAt(chain.state(), chain.height() + 1) >= STEPS_VERSION)
+    return false
+  // This node's trustee must begin again if an older node has let a stranger drop its parts.
+  if (kind === 'mixingPart' && from === undefined) return false
+  return chain.isFinal(hash)
 }
 
 async function verifyBallots(

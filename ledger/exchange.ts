@@ -40,6 +40,14 @@ export function countingExchanges<T extends { readonly record: Drafted }>(
   return counting
 }
 
+/** Whether the last one of these exchanges counts. `numbered` begins with number 0, and has no gap. */
+export function isLastCounting(
+  election: Drafted,
+  numbered: readonly { readonly record: Drafted }[],
+): boolean {
+  return countingExchanges(election, numbered).some(({ found }) => found === numbered.at(-1))
+}
+
 /** Whether the exchanges with lower numbers leave a place for this one. */
 function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
   const ofWeight = earlier.filter(({ weight }) => weight === exchange.weight)

@@ -21,7 +21,7 @@ import { ok, refuse, toHex } from '../base/index.ts'
 import { type Exchange, exchangeIn, exchangeUuid, groupOf, isReserveOf } from '../election/any/index.ts'
 import { compareCredentials } from '../election/index.ts'
 import { countingBallot, type ElectionState, type Find, withRecord } from './election-state.ts'
-import { exchangeFaultInVersion3 } from './exchange.ts'
+import { countingExchanges, exchangeFaultInVersion3 } from './exchange.ts'
 import { type ChangeLog, ticketKey } from './image.ts'
 import { MAX_BATCH_TICKETS, MAX_VOTERS } from './limits.ts'
 import { ZERO_ROOT } from './merkle.ts'
@@ -80,17 +80,43 @@ export function exchangeNumbered(
  * this, so the rules of exchange.ts are part of the protocol from version 3 on.
  */
 function heldExchanges(election: ElectionState, find: Find): readonly NumberedExchange[] {
-  const all: NumberedExchange[] = []
-  for (let number = 0; ; number++) {
-    const state = exchangeNumbered(election, number, find)
-    if (state === undefined) break
-    const stated = exchangeIn(state.record.draft.questions)
-    if (stated !== undefined && exchangeFaultInVersion3(state.record, election.record) === undefined)
-      all.push({ ...stated, number, state })
-  }
+  const all = exchangesOf(election, find)
   const isNeeded = (reserve: Exchange): boolean =>
     all.some((first) => isReserveOf(reserve, first) && first.state.record.phase === 'abandoned')
   return all.filter((one) => one.state.record.phase === 'tallied' && (!one.isReserve || isNeeded(one)))
+}
+
+/** The exchanges that count. Version 3 also took those with other registrars, and several for the same voters. */
+function exchangesOf(election: ElectionState, find: Find): readonly NumberedExchange[] {
+  const numbered: ElectionState[] = []
+  for (;;) {
+    const state = exchangeNumbered(election, numbered.length, find)
+    if (state === undefined) break
+    numbered.push(state)
+  }
+  if (election.record.safeguards !== undefined)
+    return countingExchanges(election.record, numbered).map(({ found, ...stated }) => ({
+      ...stated,
+      number: numbered.indexOf(found),
+      state: found,
+    }))
+  return numbered.flatMap((state, number) => {
+    const stated = exchangeIn(state.record.draft.questions)
+    const isOwn = stated !== undefined && exchangeFaultInVersion3(state.record, election.record) === undefined
+    return isOwn ? [{ ...stated, number, state }] : []
+  })
+}
+
+/**
+ * The exchange in which a ticket is opened. A ticket that was named before keeps its exchange, unless that
+ * no longer counts since the upgrade to version 4.
+ */
+function exchangeFor(
+  exchanges: readonly NumberedExchange[],
+  ticket: Uint8Array,
+  known: NamedTicket | undefined,
+): NumberedExchange | undefined {
+  return exchanges.find(({ number }) => number === known?.exchange) ?? exchangeOf(exchanges, ticket)
 }
 
 function exchangeOf(
@@ -124,13 +150,14 @@ export function checkTicketStrike(
     if (i > 0 && compareCredentials(tickets[i - 1]!, ticket) >= 0)
       return refuse('strike-invalid', `ticket ${i} of the list does not ascend: unsorted or twice there`)
     const position = ticketPosition(book, ticket)
-    if (position === undefined && exchangeOf(exchanges, ticket) === undefined)
+    const entry = position === undefined ? undefined : elementAt(book.entries, position)
+    if (entry !== undefined && (entry.standing !== 'named' || hasNamed(entry, number))) continue
+    if (exchangeFor(exchanges, ticket, entry) === undefined)
       return refuse(
         'unknown-ticket',
         `the ticket ${toHex(ticket)} is on the roll of no exchange that made credentials for this election`,
       )
-    const entry = position === undefined ? undefined : elementAt(book.entries, position)
-    isNew ||= entry === undefined || (entry.standing === 'named' && !hasNamed(entry, number))
+    isNew = true
   }
   return isNew
     ? ok(undefined)
@@ -157,11 +184,10 @@ export function applyTicketStrike(
     const found = ticketPosition(election.tickets, ticket)
     const known = found === undefined ? undefined : elementAt(entries, found)
     if (known !== undefined && (known.standing !== 'named' || hasNamed(known, number))) continue
-    const exchange = known?.exchange ?? exchangeOf(exchanges, ticket)!.number
+    const { number: exchange, state } = exchangeFor(exchanges, ticket, known)!
     const by = [...(known?.by ?? []), { registrar: number, list: id }]
     let standing: NamedTicket['standing'] = 'named'
     if (by.length === registrarThreshold) {
-      const { state } = exchanges.find((one) => one.number === exchange)!
       standing = ballotOf(state, ticket) === undefined ? 'absent' : 'waiting'
       if (standing === 'absent') absent += 1
       else waiting += 1

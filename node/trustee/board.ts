@@ -8,6 +8,7 @@ import {
   electionCeremony,
   electionRecord,
   elections,
+  isLastCounting,
   rowsToShuffle,
   type TicketBatch,
   type Transaction,
@@ -22,6 +23,8 @@ export interface OpenBatch {
   readonly election: ElectionRecord
   readonly batch: TicketBatch
   readonly exchange: ElectionWithCeremony
+  /** Whether the exchange counts for the election. Before protocol version 4, the ledger also takes tickets of others. */
+  readonly isCounting: boolean
 }
 
 export interface TrusteeBoard {
@@ -70,7 +73,18 @@ export function createChainBoard({
         (election.tickets?.open ?? []).flatMap((batch) => {
           const uuid = exchangeUuid(election.draft.uuid, batch.exchange)
           const [record, ceremony] = [electionRecord(state, uuid), electionCeremony(state, uuid)]
-          return record && ceremony ? [{ election, batch, exchange: { record, ceremony } }] : []
+          if (record === undefined || ceremony === undefined) return []
+          const numbered = Array.from({ length: batch.exchange + 1 }, (_, number) => ({
+            record: electionRecord(state, exchangeUuid(election.draft.uuid, number))!,
+          }))
+          return [
+            {
+              election,
+              batch,
+              exchange: { record, ceremony },
+              isCounting: isLastCounting(election, numbered),
+            },
+          ]
         }),
       )
     },

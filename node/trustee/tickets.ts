@@ -127,6 +127,8 @@ export class TicketOpener {
   /** Checks the batch on what registrars, voters and trustees have signed, and records it. */
   async #prove(open: OpenBatch): Promise<Result<void, ActRefusal>> {
     const { election, batch, exchange } = open
+    if (!open.isCounting)
+      return refuse('refused', `batch ${batch.number} of tickets is of an exchange that does not count`)
     const read = async <K extends Transaction['kind']>(
       kind: K,
       ids: readonly Uint8Array[],

@@ -8,7 +8,7 @@
 import { assert, equalBytes, RecentMap } from '../../base/index.ts'
 import { type CertifiedElection, type Client, type ClientError, fateOf } from '../../client/index.ts'
 import { exchangeUuid } from '../../election/any/index.ts'
-import { allTrustees, decodeTransaction } from '../../ledger/index.ts'
+import { allTrustees, decodeTransaction, type ElectionRecord, isLastCounting } from '../../ledger/index.ts'
 import type { Clock } from '../../node/clock.ts'
 import { NodeError } from '../../node/error.ts'
 import {
@@ -113,6 +113,22 @@ export function createClientBoard(
     exchanges.set(uuid, read.value)
     return read.value
   }
+  /** Whether exchanges count, which never changes. */
+  const counting = new RecentMap<boolean>(MAX_KNOWN_EXCHANGES)
+  const readCounting = async (election: ElectionRecord, last: number): Promise<boolean | undefined> => {
+    const uuidOf = (number: number): string => exchangeUuid(election.draft.uuid, number)
+    const known = counting.get(uuidOf(last))
+    if (known !== undefined) return known
+    const numbered: CertifiedElection[] = []
+    while (numbered.length <= last) {
+      const read = await client.election(uuidOf(numbered.length))
+      if (!read.ok) return undefined
+      numbered.push(read.value)
+    }
+    const isCounting = isLastCounting(election, numbered)
+    counting.set(uuidOf(last), isCounting)
+    return isCounting
+  }
 
   return {
     elections: async () => {
@@ -126,7 +142,9 @@ export function createClientBoard(
       for (const { record: election } of own.values())
         for (const batch of election.tickets?.open ?? []) {
           const exchange = await readExchange(exchangeUuid(election.draft.uuid, batch.exchange))
-          if (exchange !== undefined) found.push({ election, batch, exchange })
+          const isCounting = exchange && (await readCounting(election, batch.exchange))
+          if (exchange !== undefined && isCounting !== undefined)
+            found.push({ election, batch, exchange, isCounting })
         }
       return found
     },

@@ -3,10 +3,12 @@ import { strict as assert } from 'node:assert'
 import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../election/any/index.ts'
 import { publicCredential } from '../../../election/index.ts'
 import type { ElectionDraft } from '../../../ledger/index.ts'
+import { electionCeremony, provenCiphertexts } from '../../../ledger/index.ts'
 import { writeRoll } from '../../../office/voters/credentials.ts'
 import { withChainCommands } from '../../support/chain-commands.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/exchange-builders.ts'
 import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../../support/exchanges.ts'
+import { aMotion, anApproval } from '../../support/governance-builders.ts'
 import {
   aChain,
   aGenesis,
@@ -15,9 +17,12 @@ import {
   extend,
   GENESIS_TIME,
   keyOf,
+  recordOf,
   secretOf,
   type TestChain,
 } from '../../support/ledger-builders.ts'
+import { assertRefused } from '../../support/refusals.ts'
+import * as tickets from '../../support/ticket-builders.ts'
 
 const FRIEND: Partial<ElectionDraft> = { registrars: [keyOf('registrar 3')], registrarThreshold: 1 }
 
@@ -106,5 +111,55 @@ describe('a further exchange', () => {
       assert.match(await publish(drafts[1]!), /does not count for election/)
       assert.match(await publish(drafts[0]!), /tickets of another group/)
     })
+  })
+})
+
+describe('a ticket of an exchange with other registrars', () => {
+  /** A frozen election. The false exchange 0 has the tickets of voters 0 to 2 and no ballot of voter 0; exchange 1 has voters 0 and 1. */
+  function aChainWithFalseExchange(protocolVersion: number): TestChain {
+    const chain = aChain(aGenesis({ validators: 4, protocolVersion, noticeBlocks: 2 }))
+    tickets.holdExchange(chain, { voters: 3, without: [0], draft: FRIEND })
+    const credentials = tickets.holdExchange(chain, { voters: 2, number: 1 })
+    tickets.freezeElection(chain, credentials)
+    return chain
+  }
+
+  it('is refused by the ledger of version 4', () => {
+    const chain = aChainWithFalseExchange(4)
+    assertRefused(
+      chain,
+      tickets.aTicketStrike(chain, 'registrar 1', [2]),
+      'unknown-ticket',
+      'on the roll of no exchange',
+    )
+  })
+
+  it('is looked up again after the upgrade if it was named before', () => {
+    const chain = aChainWithFalseExchange(3)
+    extend(chain, [tickets.aTicketStrike(chain, 'registrar 1', [0, 2])])
+    const motion = aMotion(chain, 'validator 1', { version: 4, from: chain.state.head.height + 3 })
+    extend(chain, [motion, ...['validator 2', 'validator 3'].map((name) => anApproval(chain, name, motion))])
+    while (recordOf(chain, tickets.ELECTION).safeguards === undefined) extend(chain, [])
+    assertRefused(
+      chain,
+      tickets.aTicketStrike(chain, 'registrar 2', [2]),
+      'unknown-ticket',
+      'on the roll of no exchange',
+    )
+    extend(chain, [tickets.aTicketStrike(chain, 'registrar 2', [0])])
+    const { waiting, absent } = recordOf(chain, tickets.ELECTION).tickets!
+    assert.deepEqual({ waiting, absent }, { waiting: 1, absent: 0 })
+  })
+
+  it('is taken by the ledger of version 3, but trustees do not open it', () => {
+    const chain = aChainWithFalseExchange(3)
+    tickets.nameTickets(chain, [2])
+    const election = recordOf(chain, tickets.ELECTION)
+    assert.equal(election.tickets?.waiting, 1)
+    const uuid = exchangeUuid(tickets.ELECTION, 0)
+    const exchange = { record: recordOf(chain, uuid), ceremony: electionCeremony(chain.state, uuid)! }
+    const evidence = { tickets: [tickets.ticketOf(2)], lists: [], ballots: [], shuffles: [] }
+    const proven = provenCiphertexts({ networkId: chain.networkId, election, exchange }, evidence)
+    assert.match(proven.ok ? '' : proven.error.detail, /other registrars/)
   })
 })

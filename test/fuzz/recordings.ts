@@ -76,12 +76,12 @@ function record(): Recordings {
   }
 }
 
-/** The first two of each kind, and the pinned ones. */
+/** The first two of each kind and form, and the pinned ones. */
 function someTransactions({ chain }: CeremonyStage): readonly Uint8Array[] {
-  const found = new Map<string, Uint8Array[]>()
+  const found = new Map<number, Uint8Array[]>()
   const all = chain.blocks.flatMap(({ transactions }) => transactions)
   for (const bytes of [...all, ...pinnedTransactions()]) {
-    const { kind } = unwrapped(bytes)
+    const kind = bytes[0]!
     const known = found.get(kind) ?? []
     if (known.length < 2) found.set(kind, [...known, bytes])
   }

@@ -22,6 +22,7 @@ import {
   encodeElectionProof,
   encodeGovernanceProof,
   encodeHeader,
+  encodeRecord,
   encodeSummaryProof,
   encodeTransaction,
   encodeValidatorsProof,
@@ -72,12 +73,15 @@ import {
   cast,
   closeElection,
   extend,
+  keyOf,
   mandatoryCommitmentBy,
   mandatoryKeyBy,
   recordOf,
+  signed,
   type TestChain,
   thresholdTrustees,
 } from '../support/ledger-builders.ts'
+import { rollChunksBy, rollSignatureBy } from '../support/roll-builders.ts'
 
 const FILE = new URL('./ledger/bytes.json', import.meta.url)
 
@@ -302,6 +306,47 @@ function paperVectors(inputs: Inputs): Vectors {
   }
 }
 
+/** The longer forms of protocol version 4, and a record whose roll was replaced and whose paper totals are agreed. */
+function safeguardVectors(): Vectors {
+  const chain = aChain(aGenesis({ protocolVersion: 4 }))
+  const { networkId } = chain
+  const { uuid } = aDraft()
+  const prepared = aPreparation(networkId, aDraft(), aRoll(1))
+  extend(chain, [prepared.draft, ...prepared.chunks])
+  const [chunk] = rollChunksBy(chain, uuid, 'registrar 1', 2)
+  extend(chain, [chunk!])
+  const signature = rollSignatureBy(chain, uuid, 'registrar 1', 2)
+  const [trustee, factorProof, content] = [
+    keyOf('validator 1'),
+    new Uint8Array(64).fill(9),
+    Uint8Array.of(1, 2),
+  ]
+  const part = { kind: 'mixingPart', uuid, trustee, hash: sha256(content), index: 0, content } as const
+  const others = [
+    { ...aMotion(chain, 'validator 1'), step: 258 },
+    { ...part, step: 3, factorProof },
+    { kind: 'partialDecryption', uuid, trustee, decryption: content, factorProof } as const,
+  ].map((body) => signed(networkId, body, 'validator 1'))
+  const longer = [chunk!, signature, ...others].flatMap((one) =>
+    Object.entries(transactionVectors(networkId, one)),
+  )
+  const record = recordOf(chain, uuid)
+  const safeguards = {
+    ...record.safeguards!,
+    shuffleSteps: [{ owner: 2, step: 3 }],
+    factorProofs: [{ owner: 1, proof: factorProof }],
+    minute: 28_928_160,
+    minuteFrom: 5,
+    agreement: { totals: { ballots: 2, counts: [[1n, 1n]] }, numbers: [1, 0, 2] },
+  }
+  return {
+    ...Object.fromEntries(longer.map(([name, bytes]) => [`longer ${name}`, bytes])),
+    ...chainVectors(chain, uuid, 'with a replaced roll in version 4'),
+    'record with all safeguards': toHex(encodeRecord({ ...record, safeguards })),
+    'record root with all safeguards': toHex(recordRoot({ ...record, safeguards })),
+  }
+}
+
 function computed(inputs: Inputs): Vectors {
   const chain = aChain()
   const { networkId, genesis } = chain
@@ -346,6 +391,7 @@ function computed(inputs: Inputs): Vectors {
     evidenceVectors(),
     governanceVectors(),
     paperVectors(inputs),
+    safeguardVectors(),
     open,
     voted,
     chainVectors(chain, uuid, 'tallied'),

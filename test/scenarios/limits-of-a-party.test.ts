@@ -1,0 +1,193 @@
+/** One voter, administrator or registrar sends as much as it can, or the largest values that it can. */
+import { strict as assert } from 'node:assert'
+import { compareBytes } from '../../base/index.ts'
+import { base58Digits } from '../../election/index.ts'
+import {
+  agreedTotals,
+  checkTransaction,
+  type ElectionDraft,
+  type Transaction,
+  transactionId,
+} from '../../ledger/index.ts'
+import {
+  aBallot,
+  aDraft,
+  anOpenElection,
+  aPaperCount,
+  aTrustee,
+  beleniosOf,
+  cast,
+  closeElection,
+  extend,
+  GENESIS_TIME,
+  keyOf,
+  recordOf,
+  signed,
+  type TestChain,
+} from '../support/ledger-builders.ts'
+import { aChainOfVersion3, aNewestChain, restart, upgradeToVersion4 } from '../support/newest-chain.ts'
+import { assertLastRefused, assertRefused, executeForged } from '../support/refusals.ts'
+import { rollChunksBy } from '../support/roll-builders.ts'
+
+const DAY_MS = 86_400_000
+
+function draftBy(chain: TestChain, name: string, changes: Partial<ElectionDraft>): Transaction {
+  return signed(chain.networkId, { kind: 'draft', draft: aDraft(changes), administrator: keyOf(name) }, name)
+}
+
+/** Adds so many drafts of the first administrator, which open `waitMs` after their block. */
+function addDrafts(chain: TestChain, count: number, waitMs: number): void {
+  const signature = new Uint8Array(64)
+  const example = aDraft()
+  for (let from = 0; from < count; from += 1024) {
+    const opensAt = chain.state.head.time + 100 + waitMs
+    const drafts = Array.from({ length: Math.min(1024, count - from) }, (_, i): Transaction => {
+      const draft = { ...example, uuid: base58Digits(BigInt(from + i), 14), opensAt, closesAt: opensAt + 1 }
+      return { kind: 'draft', draft, administrator: keyOf('administrator 1'), signature }
+    })
+    extend(chain, drafts, undefined, () => true)
+  }
+}
+
+describe('T45 a voter who casts without end', () => {
+  function aBusyVoter(chain: TestChain): (voter?: number) => Transaction {
+    const uuid = anOpenElection(chain, { draft: { closesAt: GENESIS_TIME + DAY_MS } })
+    let count = 0
+    return (voter = 0) => cast(aBallot(beleniosOf(chain, uuid), voter, undefined, `ballot ${count++}`))
+  }
+
+  it('gets six ballots a minute onto the board, also after a restart, and keeps no other voter out', () => {
+    const chain = aNewestChain()
+    const ballot = aBusyVoter(chain)
+    for (let minute = 1; minute <= 3; minute++) {
+      extend(chain, [ballot(), ballot()], GENESIS_TIME + minute * 60_000)
+      restart(chain)
+      for (let i = 0; i < 4; i++) extend(chain, [ballot()])
+      assertRefused(chain, ballot(), 'too-often', 'check')
+      restart(chain)
+      assertRefused(chain, ballot(), 'too-often', 'check')
+      extend(chain, [ballot(1)])
+    }
+  })
+
+  it('gets no more with the help of a proposer', () => {
+    const chain = aNewestChain()
+    const ballot = aBusyVoter(chain)
+    const ballots = (count: number): Transaction[] => Array.from({ length: count }, () => ballot())
+    assertLastRefused(chain, ballots(7).sort(byId), 'too-often')
+    extend(chain, ballots(5))
+    assertLastRefused(chain, ballots(2).sort(byId), 'too-often')
+  })
+
+  it('is refused by the pools of an older network, whose blocks stay valid', () => {
+    const chain = aChainOfVersion3()
+    const ballot = aBusyVoter(chain)
+    for (let i = 0; i < 6; i++) extend(chain, [ballot()])
+    const seventh = ballot()
+    assert.equal(checkTransaction(chain.state, seventh, chain.state.head.time + 1).ok, false)
+    extend(chain, [seventh])
+  })
+})
+
+describe('T45 an administrator', function () {
+  this.timeout(300_000)
+
+  it('cannot take all places for live elections', () => {
+    const chain = aNewestChain({ administrators: 2 })
+    addDrafts(chain, 3072, 100 * 365 * DAY_MS)
+    assertRefused(chain, draftBy(chain, 'administrator 1', {}), 'draft-invalid', 'check', /its share/)
+    extend(chain, [draftBy(chain, 'administrator 2', {})])
+  })
+
+  it('cannot fill the state with elections that end at once', () => {
+    const chain = aNewestChain({ administrators: 2 })
+    addDrafts(chain, 4096, 1)
+    const times = { opensAt: GENESIS_TIME + 2 * DAY_MS, closesAt: GENESIS_TIME + 3 * DAY_MS }
+    assertRefused(chain, draftBy(chain, 'administrator 1', times), 'draft-invalid', 'check', /tomorrow/)
+    extend(chain, [draftBy(chain, 'administrator 2', { uuid: 'SecondVote12345' })])
+    extend(chain, [draftBy(chain, 'administrator 1', times)], GENESIS_TIME + DAY_MS)
+  })
+
+  it('cannot draft a time that no calendar can show', () => {
+    const chain = aNewestChain()
+    const closing = (closesAt: number): Transaction => draftBy(chain, 'administrator 1', { closesAt })
+    const year10000 = Date.UTC(10_000, 0)
+    for (const time of [9e15, year10000])
+      assertRefused(chain, closing(time), 'draft-invalid', 'check', /10000/)
+    extend(chain, [closing(year10000 - 1)])
+  })
+
+  it("cannot give an institution's name to a key of its own", () => {
+    const chain = aNewestChain({ trustees: [aTrustee('Athens')] })
+    const named = (name: string): Transaction =>
+      draftBy(chain, 'administrator 1', {
+        mandatoryTrustees: [{ name, publicKey: keyOf('administrator 1') }],
+      })
+    for (const name of ['Athens', ' ATHENS ', 'Ath\u200bens', 'validator 2'])
+      assertRefused(chain, named(name), 'draft-invalid', 'check', /name/)
+    extend(chain, [named('A notary')])
+  })
+
+  it('cannot split validators with a character that only some releases of Node.js know', () => {
+    const chain = aNewestChain()
+    // Unicode has not assigned U+0378, so this engine stands for an older one.
+    const draft = draftBy(chain, 'administrator 1', { mandatoryTrustees: [aTrustee('Notary \u0378')] })
+    assert.ok(executeForged(chain, [draft]).ok)
+  })
+})
+
+describe('T45 one registrar of three', () => {
+  function aClosedElection(chain: TestChain, weights?: readonly bigint[]) {
+    const uuid = anOpenElection(chain, { voters: 5, ...(weights && { weights }) })
+    closeElection(chain, uuid)
+    let number = 0
+    const statement = (registrar: number, yes: bigint, ballots = 3): Transaction =>
+      aPaperCount(chain, uuid, `registrar ${registrar}`, { ballots, counts: [[yes, 0n]] }, ++number)
+    const state = (registrar: number, yes: bigint): bigint | undefined => {
+      extend(chain, [statement(registrar, yes)])
+      restart(chain)
+      return agreedTotals(recordOf(chain, uuid))?.counts[0]?.[0]
+    }
+    return { statement, state }
+  }
+
+  it('cannot undo paper totals that two have agreed on', () => {
+    const { state } = aClosedElection(aNewestChain())
+    assert.deepEqual([state(1, 3n), state(2, 3n), state(2, 2n), state(3, 2n)], [undefined, 3n, 3n, 2n])
+  })
+
+  it('cannot change them by joining an old mistake of another registrar', () => {
+    const { state } = aClosedElection(aNewestChain())
+    assert.deepEqual([state(1, 1n), state(2, 3n), state(3, 3n), state(3, 1n)], [undefined, undefined, 3n, 3n])
+  })
+
+  it('cannot undo totals from before the upgrade to version 4', () => {
+    const chain = aChainOfVersion3()
+    const { state } = aClosedElection(chain)
+    assert.deepEqual([state(1, 3n), state(2, 3n)], [undefined, 3n])
+    upgradeToVersion4(chain)
+    assert.equal(state(2, 2n), 3n)
+  })
+
+  it('cannot state more paper ballots or votes than the roll has', () => {
+    const chain = aNewestChain()
+    const { statement } = aClosedElection(chain, [10n])
+    assertRefused(chain, statement(1, 0n, 6), 'totals-invalid', 'check', /only 5 voters/)
+    assertRefused(chain, statement(1, 15n, 5), 'totals-invalid', 'check', /the 14 votes/)
+    extend(chain, [statement(1, 14n, 5)])
+  })
+
+  it("cannot drop the others' signatures for ever by replacing its roll", () => {
+    const chain = aNewestChain()
+    const { uuid } = aDraft()
+    extend(chain, [draftBy(chain, 'administrator 1', {})])
+    for (let voters = 1; voters <= 9; voters++)
+      extend(chain, rollChunksBy(chain, uuid, 'registrar 1', voters))
+    assertRefused(chain, rollChunksBy(chain, uuid, 'registrar 1', 10)[0]!, 'roll-invalid', 'check', /8 times/)
+    extend(chain, rollChunksBy(chain, uuid, 'registrar 2', 10))
+  })
+})
+
+function byId(one: Transaction, other: Transaction): number {
+  return compareBytes(transactionId(one), transactionId(other))
+}

@@ -130,7 +130,7 @@ function configurationOf(people: People, clients: readonly string[], key: JWK): 
         accountId: oidc.session!.accountId!,
       })
       grant.addOIDCScope('openid email profile')
-      grant.addOIDCClaims([...claims, 'email', 'name'])
+      grant.addOIDCClaims([...claims, 'email', 'email_verified', 'name'])
       await grant.save()
       return grant
     },

@@ -126,12 +126,7 @@ describe('a ticket of an exchange with other registrars', () => {
 
   it('is refused by the ledger of version 4', () => {
     const chain = aChainWithFalseExchange(4)
-    assertRefused(
-      chain,
-      tickets.aTicketStrike(chain, 'registrar 1', [2]),
-      'unknown-ticket',
-      'on the roll of no exchange',
-    )
+    assertRefused(chain, tickets.aTicketStrike(chain, 'registrar 1', [2]), 'unknown-ticket', 'check')
   })
 
   it('is looked up again after the upgrade if it was named before', () => {
@@ -140,12 +135,7 @@ describe('a ticket of an exchange with other registrars', () => {
     const motion = aMotion(chain, 'validator 1', { version: 4, from: chain.state.head.height + 3 })
     extend(chain, [motion, ...['validator 2', 'validator 3'].map((name) => anApproval(chain, name, motion))])
     while (recordOf(chain, tickets.ELECTION).safeguards === undefined) extend(chain, [])
-    assertRefused(
-      chain,
-      tickets.aTicketStrike(chain, 'registrar 2', [2]),
-      'unknown-ticket',
-      'on the roll of no exchange',
-    )
+    assertRefused(chain, tickets.aTicketStrike(chain, 'registrar 2', [2]), 'unknown-ticket', 'check')
     extend(chain, [tickets.aTicketStrike(chain, 'registrar 2', [0])])
     const { waiting, absent } = recordOf(chain, tickets.ELECTION).tickets!
     assert.deepEqual({ waiting, absent }, { waiting: 1, absent: 0 })

@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { JWK } from 'jose'
-import { fromHex } from '../base/index.ts'
+import { calendarTime, fromHex } from '../base/index.ts'
 import { OfficeError } from '../office/error.ts'
 import type { VoterList } from '../office/index.ts'
 import { EntryCheck, readEntry } from './entry.ts'
@@ -201,7 +201,9 @@ function differenceText(one: EvidenceHead, other: EvidenceHead): string {
   ]
   const name = Object.keys(a).find((key) => JSON.stringify(a[key]) !== JSON.stringify(b[key])) ?? ''
   const shown = (value: unknown): string =>
-    typeof value === 'number' ? new Date(value).toISOString() : JSON.stringify(value).slice(0, 200)
+    typeof value === 'number'
+      ? new Date(calendarTime(Math.max(0, value))).toISOString()
+      : JSON.stringify(value).slice(0, 200)
   return `${name} is ${shown(a[name])} at ${one.registrar}, and ${shown(b[name])} at ${other.registrar}`
 }
 

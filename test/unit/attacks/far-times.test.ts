@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { TEXTS } from '../../../desk/texts/en.ts'
 import { dateText, zonedText } from '../../../desk/times.ts'
 import { genesisFile } from '../../../ledger/index.ts'
+import { MAX_TEXT_BYTES, MAX_TOTAL_WEIGHT } from '../../../ledger/limits.ts'
 import type { Answerer } from '../../../network/index.ts'
 import { endpointsOf } from '../../../node/http/endpoints.ts'
 import { createMetrics } from '../../../node/metrics/metrics.ts'
@@ -17,12 +18,14 @@ import { throughOlderNode } from '../../support/older-node.ts'
 
 const FAR = { opensAt: 9e15, closesAt: Number.MAX_SAFE_INTEGER }
 
-/** Returns a network of one validator whose chain has a draft with these times, and has run on for a while. */
+/** Returns a network of one validator whose chain has a draft with these times, the longest name and the most weight. */
 async function aNetworkWithFarDraft(): Promise<{ readonly network: NodeNetwork; readonly uuid: string }> {
   const network = aNodeNetwork(1, undefined, undefined, { protocolVersion: 3 })
   await network.start(0)
-  const draft = aDraft(FAR)
-  await throughOlderNode(network, 0, aPreparation(network.networkId, draft, aRoll(1)).draft)
+  const draft = aDraft({ ...FAR, name: '"\n\\'.padEnd(MAX_TEXT_BYTES, '$&'), description: '' })
+  const prepared = aPreparation(network.networkId, draft, aRoll(2, [MAX_TOTAL_WEIGHT - 1n]))
+  for (const one of [prepared.draft, ...prepared.chunks, ...prepared.signatures.slice(0, 2)])
+    await throughOlderNode(network, 0, one)
   await network.run(5000)
   assert.equal(network.record(0, draft.uuid)?.phase, 'draft')
   return { network, uuid: draft.uuid }

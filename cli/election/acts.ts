@@ -5,7 +5,7 @@ import { type ListedExchange, listedExchanges } from '../../office/exchange/view
 import { clockTime, localTime } from '../../office/local-time.ts'
 import type { OfficeOptions } from '../../office/offices.ts'
 import { statePaperCount } from '../../office/records/paper-count.ts'
-import { paperText, paperView } from '../../office/records/paper-text.ts'
+import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
 import { isoTime, table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
@@ -94,15 +94,17 @@ export async function runPaper(
   options: OfficeOptions,
   context: Context,
 ): Promise<void> {
-  const { totals, by, record, genesis } = await statePaperCount(uuid, file, options, context)
+  const { totals, by, record, genesis, fate } = await statePaperCount(uuid, file, options, context)
   context.say(
     `${by} says of the election "${record.draft.name}": ${totals.ballots} paper ballots.`,
     paperText(record) ?? '',
+    ...fateText(record, fate),
   )
   context.end({
     ok: true,
     election: uuid,
     agreed: agreedTotals(record) !== undefined,
+    fate,
     registrarThreshold: record.draft.registrarThreshold,
     paper: paperView(record, genesis),
   })

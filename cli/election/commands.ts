@@ -60,7 +60,8 @@ results in the same form. For rankings and grades, the list is empty: count thos
 shows electronic votes, paper votes and the sum.
 
 As many registrars as must sign the roll give this command, each with the count that they have seen. The totals are
-valid once these registrars agree. A registrar who made a mistake gives the command again.
+valid once these registrars agree. They cannot exceed the roll. A registrar who made a mistake gives the command again.
+From protocol version 4 on, agreed totals stand until as many registrars state others after that agreement.
 
 Examples:
   $ psephos election paper UUID count.json --key ./town/registrar-1.key --home ./town/node-1`

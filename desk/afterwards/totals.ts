@@ -1,32 +1,29 @@
 /** The totals of the paper ballots: two people type them independently, then the registrar signs them. All registrars must state the same. */
 
-import { choiceNames } from '../../election/index.ts'
-import type { ElectionRecord, PaperTotals } from '../../ledger/index.ts'
+import type { PaperTotals } from '../../ledger/index.ts'
 import { statePaperTotals } from '../../office/records/paper-count.ts'
-import { areSameTotals, type Doubt, doubtsAbout, lastTotals } from '../../office/records/paper-standing.ts'
+import { doubtsAbout, fateOf, lastTotals } from '../../office/records/paper-standing.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection, whyNoRecord } from '../elections/situation.ts'
 import { awaitedHtml, unknownElection } from '../elections/tasks-page.ts'
 import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, field, form, hidden, passphraseField } from '../frame/parts.ts'
+import { actions, button, field, form, hidden } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
 import { isRegistrar } from '../tasks/task.ts'
-import { totalsHtml } from './tables.ts'
+import { type Counting, labelOf, placeOf, signing, standing } from './totals-parts.ts'
 import {
   type Numbers,
   numberIn,
   type Row,
   rowsLeft,
   rowsOf,
-  type Step,
   stepOf,
-  type Typed,
   takeNumbers,
   totalsOf,
   typedFile,
@@ -38,22 +35,20 @@ export const totalsPage: Page = {
   take,
 }
 
-/** What a registrar needs for the totals; undefined if there are none to state. */
-interface Counting {
-  readonly record: ElectionRecord
-  readonly registrar: Uint8Array
-  readonly typed: Typed
-  readonly step: Step
-}
-
 async function countingOf({ folder, situation }: ElectionVisit): Promise<Counting | undefined> {
   const { registrar, election } = situation
   const task = tasksOf(situation).find(({ id }) => id === 'totals')
   if (task === undefined || task.state === 'blocked' || !isRegistrar(situation)) return undefined
   const typed = await typedFile(folder).read()
   const { record } = election!
-  const stated = lastTotals(record, registrar!)?.totals
-  return { record, registrar: registrar!, typed, step: stepOf(record.draft.questions, typed, stated) }
+  const stated = lastTotals(record, registrar!)
+  const overruled = stated && fateOf(record, stated) === 'overruled' ? stated.number : undefined
+  return {
+    record,
+    registrar: registrar!,
+    typed,
+    step: stepOf(record.draft.questions, typed, stated?.totals, overruled),
+  }
 }
 
 async function screenOf(
@@ -127,76 +122,6 @@ ${actions(button(step === 'first' ? t.firstDone : t.secondDone, 'type'))}`,
 )}`
 }
 
-function labelOf(blank: string, ballots: string, { draft }: ElectionRecord, row: Row): string {
-  const question = draft.questions[row.question ?? -1]
-  if (question === undefined || row.choice === undefined) return ballots
-  return choiceNames(question, blank)[row.choice]!
-}
-
-/** Names a row with its question. */
-function placeOf(blank: string, ballots: string, record: ElectionRecord, row: Row): Html {
-  const question = record.draft.questions[row.question ?? -1]
-  const label = foreign(labelOf(blank, ballots, record, row))
-  return question === undefined ? label : html`${foreign(question.question)} ${label}`
-}
-
-/** The totals once more, what may be wrong with them, and the signature. */
-function signing(
-  { texts }: Visit,
-  { uuid }: ElectionVisit,
-  { record, registrar, typed }: Counting,
-  mistakes: Mistakes,
-): Html {
-  const t = texts.afterwards.totals
-  const totals = totalsOf(record.draft.questions, typed.settled)!
-  const doubts = doubtsAbout(record, totals)
-  return html`<p>${t.same}</p>${totalsHtml(texts, record, totals)}
-${doubts.length === 0 ? undefined : html`<div class="panel"><p>${t.doubtful}</p><ul>${doubts.map((doubt) => html`<li>${doubtText(texts, record, totals, doubt)}</li>`)}</ul></div>`}
-${lastTotals(record, registrar) === undefined ? undefined : html`<p>${t.replaces}</p>`}
-${form(
-  'totals',
-  html`${hidden('election', uuid)}${hidden('seen', versionOf(typed))}${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(t.sign(totals.ballots), 'sign'))}`,
-)}`
-}
-
-function doubtText(
-  { afterwards }: Visit['texts'],
-  record: ElectionRecord,
-  totals: PaperTotals,
-  doubt: Doubt,
-): Html {
-  const t = afterwards.totals
-  if (doubt.kind === 'other-number') return html`${t.otherNumber(totals.ballots, doubt.struck)}`
-  return html`${foreign(record.draft.questions[doubt.question]!.question)} ${t.doubts[doubt.kind]}`
-}
-
-/** What this registrar has stated, who agrees, and who is awaited. */
-function standing(visit: Visit, election: ElectionVisit, { record, registrar }: Counting): Html {
-  const { texts } = visit
-  const t = texts.afterwards.totals
-  const { situation, uuid } = election
-  const { totals } = lastTotals(record, registrar)!
-  const task = tasksOf(situation).find(({ id }) => id === 'totals')
-  const others = (record.paper?.totals ?? []).filter((stated) => !areSameTotals(stated.totals, totals))
-  const differences = others.map(
-    (stated) => html`<li>${t.otherTotals(situation.nameOf(record.draft.registrars[stated.registrar]!))}
-<ul>${rowsThatDiffer(record, totals, stated.totals).map((row) => html`<li>${placeOf(t.blank, t.ballots, record, row)}</li>`)}</ul></li>`,
-  )
-  return html`<p class="panel">${task?.state === 'done' ? t.agreed : t.stated}</p>${totalsHtml(texts, record, totals)}
-${differences.length === 0 ? undefined : html`<div class="panel"><p>${t.disagree}</p><ul>${differences}</ul></div>`}
-${task && awaitedHtml(visit, election, task)}
-${task?.state === 'done' ? html`<p><a class="button" href="${linkTo('result', { election: uuid })}">${texts.elections.tasks.result}</a></p>` : undefined}`
-}
-
-function rowsThatDiffer({ draft }: ElectionRecord, one: PaperTotals, other: PaperTotals): readonly Row[] {
-  return rowsOf(draft.questions).filter(({ question, choice }) =>
-    question === undefined || choice === undefined
-      ? one.ballots !== other.ballots
-      : one.counts[question]?.[choice] !== other.counts[question]?.[choice],
-  )
-}
-
 async function take(visit: Visit, sent: Form): Promise<Answer> {
   const { texts } = visit
   const election = await visitElection(visit, sent.text('election'))
@@ -207,7 +132,8 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const file = typedFile(election.folder)
   const does = sent.text('does')
   if (does === 'restart') {
-    await file.change(() => ({ version: 1, settled: {}, isAgain: true }))
+    const after = lastTotals(counting.record, counting.registrar)?.number
+    await file.change(() => ({ version: 1, settled: {}, isAgain: true, after }))
     return { goTo }
   }
   const { typed, record, step } = counting
@@ -246,6 +172,7 @@ function numbersFrom(
   )
   const totals = totalsOf(record.draft.questions, { ...typed.settled, ...numbers })
   const impossible = (totals === undefined ? [] : doubtsAbout(record, totals)).flatMap((doubt) => {
+    if (doubt.kind === 'over-roll') return [[rows[0]!.key, t.overRoll]]
     if (doubt.kind !== 'impossible') return []
     const row = rows.find(({ question }) => question === doubt.question) ?? rows[0]!
     return [[row.key, t.doubts.impossible]]

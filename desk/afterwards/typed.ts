@@ -30,6 +30,8 @@ export interface Typed {
   readonly first?: Numbers | undefined
   /** Whether the totals are typed although this registrar has stated some before. */
   readonly isAgain: boolean
+  /** The number of this registrar's statement after which the people began to type again. */
+  readonly after?: number | undefined
 }
 
 const NUMBERS = z.record(z.string(), z.int().min(0))
@@ -38,6 +40,7 @@ const TYPED = z.looseObject({
   settled: NUMBERS.default({}),
   first: NUMBERS.optional(),
   isAgain: z.boolean().default(false),
+  after: z.int().optional(),
 }) as z.ZodType<Typed>
 
 export function typedFile({ path }: ElectionFolder): JsonFile<Typed> {
@@ -82,14 +85,21 @@ export function totalsOf(questions: readonly AnyQuestion[], numbers: Numbers): P
 /** What the page of totals asks for next. */
 export type Step = 'first' | 'second' | 'sign' | 'stated'
 
-/** `stated` are the last totals of this registrar in the network. */
+/**
+ * Returns the next step. `stated` are the last totals of this registrar in the network. `overruled` is the number of that
+ * statement if it was overruled: then the same totals can be signed again, but only after both people have typed them again.
+ */
 export function stepOf(
   questions: readonly AnyQuestion[],
   typed: Typed,
   stated: PaperTotals | undefined,
+  overruled?: number,
 ): Step {
   const totals = totalsOf(questions, typed.settled)
-  if (totals !== undefined) return stated && areSameTotals(stated, totals) ? 'stated' : 'sign'
+  if (totals !== undefined) {
+    if (stated === undefined || !areSameTotals(stated, totals)) return 'sign'
+    return overruled !== undefined && typed.after === overruled ? 'sign' : 'stated'
+  }
   const isBegun = typed.first !== undefined || Object.keys(typed.settled).length > 0
   if (stated !== undefined && !typed.isAgain && !isBegun) return 'stated'
   return typed.first === undefined ? 'first' : 'second'

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import type { CertifiedGenesis } from '../../client/index.ts'
 import { choiceNames, isNumbers } from '../../election/index.ts'
-import { type ElectionRecord, type PaperTotals, signTransaction } from '../../ledger/index.ts'
+import { agreedTotals, type ElectionRecord, type PaperTotals, signTransaction } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { readBytesAs } from '../files.ts'
@@ -13,7 +13,7 @@ import { nameOf } from '../names.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
 import { readStructured } from '../reading/structured.ts'
 import { sendAndWait } from '../transact.ts'
-import { areSameTotals, lastTotals } from './paper-standing.ts'
+import { areSameTotals, type Fate, fateOf, lastTotals } from './paper-standing.ts'
 
 const COUNT = z
   .int({ error: ({ input }) => `${JSON.stringify(input)} is not a whole number, written with digits only` })
@@ -41,6 +41,7 @@ export interface StatedCount {
   readonly by: string
   readonly record: ElectionRecord
   readonly genesis: CertifiedGenesis
+  readonly fate: Fate
 }
 
 /** States the totals in the file, as {@link statePaperTotals} does. */
@@ -54,7 +55,7 @@ export async function statePaperCount(
   return statePaperTotals(uuid, totals, options, desk)
 }
 
-/** States totals, unless this registrar's last statement is the same. */
+/** States totals, unless this registrar's last statement is the same and was not overruled. */
 export function statePaperTotals(
   uuid: string,
   totals: PaperTotals,
@@ -65,15 +66,26 @@ export function statePaperTotals(
     const by = nameOf(genesis, 'registrar', publicKey)
     const { record } = orFail(await connection.client.election(uuid))
     const last = lastTotals(record, publicKey)
-    if (last !== undefined && areSameTotals(last.totals, totals)) return { totals, by, record, genesis }
+    const outcome = (now: ElectionRecord): StatedCount => {
+      return { totals, by, record: now, genesis, fate: fateOf(now, lastTotals(now, publicKey)!) }
+    }
+    const isSame = last !== undefined && areSameTotals(last.totals, totals)
+    if (isSame && fateOf(record, last) !== 'overruled') return outcome(record)
+    const agreed = agreedTotals(record)
     const understood = [
       `${totals.ballots} paper ballots of the election "${record.draft.name}":`,
       ...countLines(record, totals),
-      ...(last === undefined
+      ...(last === undefined || isSame
         ? []
         : [
             `This replaces your earlier count of ${last.totals.ballots} ballots:`,
             ...countLines(record, last.totals),
+          ]),
+      ...(agreed === undefined || areSameTotals(agreed, totals)
+        ? []
+        : [
+            `The registrars have agreed on another count, of ${agreed.ballots} ballots:`,
+            ...countLines(record, agreed),
           ]),
     ]
     if (!(await desk.confirms(understood)))
@@ -83,7 +95,7 @@ export function statePaperTotals(
     const transaction = signTransaction(connection.trust.networkId, body, privateKey)
     const isStated = (read: ElectionRecord): boolean => (lastTotals(read, publicKey)?.number ?? 0) >= number
     const after = await sendAndWait(connection, uuid, [transaction], isStated, options.timeout)
-    return { totals, by, record: after.record, genesis }
+    return outcome(after.record)
   })
 }
 

@@ -2,7 +2,14 @@
 
 import { equalBytes } from '../../base/index.ts'
 import { type AnyQuestion, choiceCount, isLists, isNumbers, type Question } from '../../election/index.ts'
-import { agreedTotals, type ElectionRecord, type PaperTotals, votersOnPaper } from '../../ledger/index.ts'
+import {
+  agreedTotals,
+  type ElectionRecord,
+  excessOverRoll,
+  openStatements,
+  type PaperTotals,
+  votersOnPaper,
+} from '../../ledger/index.ts'
 
 /** The latest totals of a registrar. */
 export type StatedTotals = NonNullable<ElectionRecord['paper']>['totals'][number]
@@ -20,11 +27,30 @@ export function lastTotals(
   return paper?.totals.find((stated) => stated.registrar === number)
 }
 
+/**
+ * What became of a registrar's latest totals:
+ * - `agreed`: they are the result on paper.
+ * - `waiting`: no totals are agreed yet.
+ * - `challenging`: other totals are agreed. These replace them if enough registrars newly state them.
+ * - `overruled`: other totals were agreed after this statement. It counts again only if the registrar repeats it.
+ * - `over-roll`: they exceed the roll, so they never count. Only older networks have such statements.
+ */
+export type Fate = 'agreed' | 'waiting' | 'challenging' | 'overruled' | 'over-roll'
+
+/** Returns the fate of a registrar's latest totals. */
+export function fateOf(record: ElectionRecord, { registrar, totals }: StatedTotals): Fate {
+  const agreed = agreedTotals(record)
+  if (agreed !== undefined && areSameTotals(agreed, totals)) return 'agreed'
+  if (excessOverRoll(record, totals) !== undefined) return 'over-roll'
+  if (agreed === undefined) return 'waiting'
+  return openStatements(record).some((open) => open.registrar === registrar) ? 'challenging' : 'overruled'
+}
+
 /** How far the registrars are. All of them are named by their public keys. */
 export interface PaperStanding {
   /** The totals on which enough registrars agree. */
   readonly agreed?: PaperTotals | undefined
-  /** Registrars who have not stated any totals. */
+  /** Registrars who have not stated any totals that the roll can give. */
   readonly silent: readonly Uint8Array[]
   /** How many more registrars must state the totals that most of them have stated. */
   readonly needed: number
@@ -32,7 +58,7 @@ export interface PaperStanding {
 
 export function paperStanding(record: ElectionRecord): PaperStanding {
   const { draft, paper } = record
-  const stated = paper?.totals ?? []
+  const stated = (paper?.totals ?? []).filter(({ totals }) => excessOverRoll(record, totals) === undefined)
   const sizes = stated.map(
     ({ totals }) => stated.filter((other) => areSameTotals(other.totals, totals)).length,
   )
@@ -49,6 +75,8 @@ export type Doubt =
   | { readonly kind: 'impossible'; readonly question: number }
   /** More answers, or fewer, than the ballots that are not blank can have. Fewer are right if some ballots were empty or invalid. */
   | { readonly kind: 'too-many' | 'too-few'; readonly question: number }
+  /** The network refuses them, because the roll has fewer voters or votes. */
+  | { readonly kind: 'over-roll' }
   /** Another number of ballots than of voters struck off. */
   | { readonly kind: 'other-number'; readonly struck: number }
 
@@ -59,8 +87,10 @@ function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'
 }
 
 /** Compares totals with the rules of the questions and with the voters struck off. Without weights, each ballot is one vote. */
-export function doubtsAbout(record: ElectionRecord, { ballots, counts }: PaperTotals): readonly Doubt[] {
+export function doubtsAbout(record: ElectionRecord, totals: PaperTotals): readonly Doubt[] {
   const { draft, roll } = record
+  const { ballots, counts } = totals
+  if (excessOverRoll(record, totals) !== undefined) return [{ kind: 'over-roll' }]
   const struck = votersOnPaper(record)
   const number: readonly Doubt[] = ballots === struck ? [] : [{ kind: 'other-number', struck }]
   if (roll?.isWeighted === true) return number

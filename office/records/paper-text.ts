@@ -3,6 +3,7 @@ import type { CertifiedGenesis } from '../../client/index.ts'
 import { agreedTotals, type ElectionRecord, undecidedStrikes, votersOnPaper } from '../../ledger/index.ts'
 import { namesOf } from '../names.ts'
 import { toIntegers } from '../text.ts'
+import { type Fate, fateOf } from './paper-standing.ts'
 
 /** The JSON, with the registrars' names; undefined if nobody voted on paper. */
 export function paperView(record: ElectionRecord, genesis: CertifiedGenesis): object | undefined {
@@ -28,6 +29,7 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis): ob
       number: stated.number,
       ballots: stated.totals.ballots,
       result: toIntegers(stated.totals.counts),
+      fate: fateOf(record, stated),
     })),
   }
 }
@@ -58,13 +60,36 @@ function ticketsText({ tickets, phase }: ElectionRecord): string {
 
 function countText(record: ElectionRecord): string {
   const totals = agreedTotals(record)
-  const stated = record.paper?.totals.length ?? 0
+  const fates = (record.paper?.totals ?? []).map((stated) => fateOf(record, stated))
+  const count = (wanted: Fate): number => fates.filter((fate) => fate === wanted).length
   const { registrarThreshold } = record.draft
-  if (totals === undefined)
-    return stated === 0
-      ? 'The paper ballots are not counted yet.'
-      : `${stated} registrars have stated totals of the paper ballots. Totals are valid once ${registrarThreshold} registrars state the same ones, and no other totals have as many.`
+  if (fates.length === 0) return 'The paper ballots are not counted yet.'
+  if (totals === undefined) {
+    const alone = record.safeguards === undefined ? ', and no other totals have as many' : ''
+    const excess =
+      count('over-roll') === 0
+        ? ''
+        : ` The totals of ${count('over-roll')} exceed the roll, and cannot count.`
+    return `${fates.length} registrars have stated totals of the paper ballots. Totals are valid once ${registrarThreshold} registrars state the same ones${alone}.${excess}`
+  }
   const difference = totals.ballots - votersOnPaper(record)
-  if (difference === 0) return `${totals.ballots} paper ballots were counted: as many as voters struck off.`
-  return `${totals.ballots} paper ballots were counted: ${Math.abs(difference)} ${difference > 0 ? 'more' : 'fewer'} than voters struck off. Ask the registrars why.`
+  const counted =
+    difference === 0
+      ? `${totals.ballots} paper ballots were counted: as many as voters struck off.`
+      : `${totals.ballots} paper ballots were counted: ${Math.abs(difference)} ${difference > 0 ? 'more' : 'fewer'} than voters struck off. Ask the registrars why.`
+  return count('challenging') === 0
+    ? counted
+    : `${counted} ${count('challenging')} registrars state other totals, which count only if ${registrarThreshold} agree on them.`
+}
+
+/** Tells a registrar what became of the totals that it has just stated, if they do not count and more is to say. */
+export function fateText({ draft, safeguards }: ElectionRecord, fate: Fate): readonly string[] {
+  if (fate === 'over-roll')
+    return ['Your totals exceed the roll, so they cannot count. State the right ones.']
+  if (fate === 'agreed' || fate === 'waiting') return []
+  const again =
+    safeguards === undefined ? '' : ' A registrar who stated them before the agreement must state them again.'
+  return [
+    `Your totals do not count: the registrars have agreed on others. These stand until ${draft.registrarThreshold} registrars state yours.${again}`,
+  ]
 }

@@ -72,6 +72,13 @@ const TOTALS: Texts['afterwards']['totals'] = {
     'Sie haben diese Zahlen unterschrieben. Sie gelten, sobald genug Registerstellen dieselben unterschrieben haben.',
   agreed:
     'Die Registerstellen sind sich über die Stimmzettel auf Papier einig. Sie sind ein Teil des Ergebnisses.',
+  overRoll:
+    'Das sind mehr Stimmzettel oder Stimmen, als das Wählerverzeichnis hat. Solche Zahlen können nicht gelten. Zählen Sie noch einmal, und geben Sie alle Zahlen neu ein.',
+  challenging:
+    'Sie haben diese Zahlen unterschrieben, aber sie gelten nicht: Die Registerstellen haben sich auf andere geeinigt. Ihre Zahlen ersetzen diese nur, wenn genug Registerstellen sie unterschreiben. Wer sie vor dieser Einigung unterschrieben hat, muss noch einmal unterschreiben.',
+  overruled:
+    'Sie haben diese Zahlen unterschrieben, aber sie gelten nicht: Die Registerstellen haben sich danach auf andere geeinigt. Wenn Sie Ihre für richtig halten, zählen Sie noch einmal, geben Sie alle Zahlen neu ein und unterschreiben Sie erneut. Ihre frühere Unterschrift genügt nicht.',
+  othersAgreed: 'Die Registerstellen haben sich auf diese Zahlen geeinigt, die jetzt gelten:',
   disagree:
     'Andere Registerstellen haben andere Zahlen unterschrieben. Rufen Sie dort an, und zählen Sie Folgendes gemeinsam noch einmal:',
   otherTotals: (registrar) => `${registrar} hat hier andere Zahlen:`,

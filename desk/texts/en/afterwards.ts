@@ -74,6 +74,13 @@ const TOTALS = {
 
   stated: 'You have signed these totals. They count as soon as enough registrars have signed the same ones.',
   agreed: 'The registrars agree on the totals of the paper ballots. They are part of the result.',
+  overRoll:
+    'These are more ballots or votes than the list of voters has. Such totals cannot count. Count again, and type all totals again.',
+  challenging:
+    'You have signed these totals, but they do not count: the registrars have agreed on others. Yours replace them only if enough registrars sign yours. A registrar who signed them before that agreement must sign again.',
+  overruled:
+    'You have signed these totals, but they do not count: the registrars agreed on others afterwards. If you think that yours are right, count again, type all totals again and sign again. Your earlier signature is not enough.',
+  othersAgreed: 'The registrars have agreed on these totals, which count now:',
   disagree: 'Other registrars have signed other totals. Call them, and count the following together again:',
   otherTotals: (registrar: string) => `${registrar} has other numbers here:`,
   message: (election: string) =>

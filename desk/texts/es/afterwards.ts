@@ -72,6 +72,13 @@ const TOTALS: Texts['afterwards']['totals'] = {
     'Usted ha firmado estos totales. Valen en cuanto suficientes responsables de la lista hayan firmado los mismos.',
   agreed:
     'Los responsables de la lista están de acuerdo en los totales de las papeletas de papel. Forman parte del resultado.',
+  overRoll:
+    'Son más papeletas o votos de los que tiene la lista de votantes. Esos totales no pueden valer. Cuente otra vez y escriba de nuevo todos los totales.',
+  challenging:
+    'Usted ha firmado estos totales, pero no valen: los responsables han acordado otros. Los suyos solo los sustituyen si los firman suficientes responsables. Quien los firmó antes de ese acuerdo debe firmar otra vez.',
+  overruled:
+    'Usted ha firmado estos totales, pero no valen: los responsables acordaron otros después. Si cree que los suyos son correctos, cuente otra vez, escriba de nuevo todos los totales y vuelva a firmar. Su firma anterior no basta.',
+  othersAgreed: 'Los responsables han acordado estos totales, que son los que valen ahora:',
   disagree: 'Otros responsables han firmado otros totales. Llámelos y vuelvan a contar juntos lo siguiente:',
   otherTotals: (registrar) => `${registrar} tiene aquí otros números:`,
   message: (election) =>

@@ -71,6 +71,13 @@ const TOTALS: Texts['afterwards']['totals'] = {
     'Vous avez signé ces totaux. Ils comptent dès qu’assez de responsables de la liste ont signé les mêmes.',
   agreed:
     'Les responsables de la liste sont d’accord sur les totaux des bulletins papier. Ils font partie du résultat.',
+  overRoll:
+    'Il y a plus de bulletins ou de voix que la liste des électeurs n’en compte. De tels totaux ne peuvent pas être retenus. Recomptez, puis saisissez de nouveau tous les totaux.',
+  challenging:
+    'Vous avez signé ces totaux, mais ils ne comptent pas : les responsables se sont accordés sur d’autres. Les vôtres ne les remplacent que si assez de responsables les signent. Un responsable qui les a signés avant cet accord doit signer de nouveau.',
+  overruled:
+    'Vous avez signé ces totaux, mais ils ne comptent pas : les responsables se sont ensuite accordés sur d’autres. Si vous pensez que les vôtres sont justes, recomptez, saisissez de nouveau tous les totaux et signez de nouveau. Votre signature précédente ne suffit pas.',
+  othersAgreed: 'Les responsables se sont accordés sur ces totaux, qui comptent maintenant :',
   disagree:
     'D’autres responsables ont signé d’autres totaux. Appelez-les, et comptez à nouveau ensemble ce qui suit :',
   otherTotals: (registrar) => `${registrar} a d’autres nombres ici :`,

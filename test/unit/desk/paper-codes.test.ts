@@ -1,6 +1,6 @@
 /** The desk of a polling station that takes the codes of voters' telephones. */
 import { strict as assert } from 'node:assert'
-import { readFile } from 'node:fs/promises'
+import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import {
   createCredential,
@@ -81,5 +81,26 @@ describe('the desk of a polling station', () => {
         await send(code('Room 3', createCredential(seededRandom('new')))),
         /The network does not answer/,
       )
+    }))
+
+  it('passes a code on to the other registrars, whose desks verify it again', () =>
+    atADesk(async (scene) => {
+      const [ada = ''] = await anOpenElection(scene)
+      const place = join(scene.folder, 'elections', election)
+      await rm(join(place, 'credentials/register.csv'))
+      const browser = await scene.restart()
+      const code = paperCodeText(createPaperCode(election, 'Room 3', ada, seededRandom('a code')))
+      await browser.send('paper-codes', { election, station: 'Room 3', code })
+      const { text } = await browser.open(`strike?election=${election}`)
+      const seen = /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
+      await browser.send('strike', { election, seen, passphrase: PASSPHRASE })
+      const file = (await browser.open(`paper-file?election=${election}`)).text
+      await rm(join(place, 'paper.json'))
+      const takeOver = async (content: string): Promise<string> =>
+        (await browser.send('paper', { election, does: 'take-over', file: Buffer.from(content) })).text
+      assert.match(await takeOver(file.replace('Room 3', 'Room 4')), /does not agree/)
+      const taken = await takeOver(file)
+      assert.match(taken, /1 voter is ticked off/)
+      assert.doesNotMatch(taken, /not checked/)
     }))
 })

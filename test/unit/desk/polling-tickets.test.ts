@@ -8,6 +8,7 @@ import { atADesk, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
 import { closeElection, extend, keyOf, recordOf } from '../../support/ledger-builders.ts'
 import {
   aTicketStrike,
+  credentialOf,
   ELECTION,
   freezeElection,
   holdExchange,
@@ -65,6 +66,23 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
         closeElection(chain, ELECTION)
         openTickets(chain)
         assert.equal(recordOf(chain, ELECTION).paper?.struck, 1)
+      },
+      { protocolVersion: 3 },
+    ))
+
+  it("are not taken from a file that has another voter's ticket or credential beside a name", () =>
+    atADesk(
+      async (scene) => {
+        await anOpenVote(scene)
+        const browser = await scene.restart()
+        const takeOver = async (name: string, credential: Uint8Array): Promise<string> => {
+          const file = Buffer.from(`name,about,credential\n${name},11,${toHex(credential)}\n`)
+          return (await browser.send('paper', { election: ELECTION, does: 'take-over', file })).text
+        }
+        assert.match(await takeOver('Ada', ticketOf(1)), /does not agree with the register/)
+        assert.match(await takeOver('Ada', credentialOf(1)), /does not agree with the register/)
+        assert.doesNotMatch(await takeOver('Ada', ticketOf(0)), /not checked|does not agree/)
+        assert.match(await takeOver('Voter 12ab', credentialOf(1)), /Voter 12ab.*not checked/s)
       },
       { protocolVersion: 3 },
     ))

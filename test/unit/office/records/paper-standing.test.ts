@@ -43,7 +43,11 @@ describe('totals of paper ballots', () => {
   it('raise a doubt where they do not fit the rules of a question, or the voters struck off', () => {
     const kinds = (all: PaperTotals): readonly string[] =>
       doubtsAbout(record, all).map((doubt) =>
-        doubt.kind === 'other-number' ? `${doubt.kind} ${doubt.struck}` : `${doubt.kind} ${doubt.question}`,
+        doubt.kind === 'over-roll'
+          ? doubt.kind
+          : doubt.kind === 'other-number'
+            ? `${doubt.kind} ${doubt.struck}`
+            : `${doubt.kind} ${doubt.question}`,
       )
     assert.deepEqual(kinds(totals(4, [1, 2, 1], [4, 3, 1])), [])
     assert.deepEqual(kinds(totals(5, [1, 2, 2], [4, 3, 1])), ['other-number 4'])

@@ -108,7 +108,10 @@ function factorsOf(
 }
 
 /** A weight for each equation. The challenge is a hash of everything except the responses. */
-function weightsOf(challenge: bigint, { s1, s2, s3, s4, sHats, sPrimes }: ShuffleProof): readonly bigint[] {
+export function weightsOf(
+  challenge: bigint,
+  { s1, s2, s3, s4, sHats, sPrimes }: ShuffleProof,
+): readonly bigint[] {
   const all = [challenge, s1, s2, s3, s4, ...sHats, ...sPrimes]
   const seed = sha256Hex(`psephos weights of a shuffle|${all.join()}`)
   return Array.from({ length: sHats.length + 5 }, (_, i) => hashToScalar(`${seed}|${i}`))

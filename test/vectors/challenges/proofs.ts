@@ -1,0 +1,184 @@
+/** The challenges of proofs. If prover and verifier share a function for the hashed text, its text is the output. */
+import { bigEndian, concat, sha256Hex, toHex, unwrap } from '../../../base/index.ts'
+import { encodePoint, GENERATOR, modOrder, multiply, type Point } from '../../../crypto/index.ts'
+import { drawWeights } from '../../../crypto/weights.ts'
+import { ballotText, statementTexts } from '../../../election/answer-proofs.ts'
+import { signAnyBallot } from '../../../election/any/create-ballot.ts'
+import { decodeLongDecryption, encodeLongDecryption, encodeRow } from '../../../election/any/index.ts'
+import { listsLayout, listsTexts, nonzeroText } from '../../../election/any/lists-proofs.ts'
+import { numbersText } from '../../../election/any/verify-numbers.ts'
+import { createComplaint } from '../../../election/ceremony/complaint.ts'
+import { createMemberKey } from '../../../election/ceremony/member-key.ts'
+import { certificatesText, certificateText, coefficientsText } from '../../../election/ceremony/messages.ts'
+import { sendMessage } from '../../../election/ceremony/share.ts'
+import { createEnrolment } from '../../../election/enrolment.ts'
+import {
+  type AnyElection,
+  createPartialDecryption,
+  createTrusteeKey,
+  type EncryptedTally,
+  proveFactors,
+} from '../../../election/index.ts'
+import { challengeOf, challengesOf, permutationText } from '../../../election/mixnet/challenges.ts'
+import { generators } from '../../../election/mixnet/generators.ts'
+import { weightsOf } from '../../../election/mixnet/verify-shuffle.ts'
+import { createPaperCode } from '../../../election/paper-code.ts'
+import { signMessage } from '../../../election/schnorr.ts'
+import { createTicketDecryption, ticketBytes, verifyTicketDecryption } from '../../../ledger/ticket-proofs.ts'
+import { aQuestion } from '../../support/election/builders.ts'
+import { aFalseDecryption } from '../../support/election/false-factors.ts'
+import { type Inputs, type Row, sameRandom } from './inputs.ts'
+
+const ANY_POINT = encodePoint(GENERATOR)
+const ANY_PROOF = { challenge: 1n, response: 1n }
+
+const s0 = (the: Inputs): string => ballotText(the.text('fingerprint'), the.text('credential'))
+const tallyOf = (alpha: Point, beta = GENERATOR): EncryptedTally => ({ ciphertexts: [[{ alpha, beta }]] })
+const challengeIn = (proof: Uint8Array): string => toHex(proof.subarray(0, 32))
+
+/** The text of the proof with this index in an answer with one choice, and a blank one before it if `blank`. */
+function answerText(the: Inputs, blank: boolean, index: number, sum = (): string => ''): string {
+  const ciphertexts = [...(blank ? ['blank'] : []), the.text('ciphertexts')]
+  return statementTexts(aQuestion({ blank }), s0(the), ciphertexts, sum)[index]!
+}
+
+function permutation(the: Inputs): string {
+  return permutationText([the.ciphertext('before')], [the.ciphertext('after')], [the.encoded('c')])
+}
+
+function factorProof(the: Inputs, key: bigint, random = sameRandom()): Uint8Array {
+  const ciphertexts = [{ alpha: the.point('alphas'), beta: GENERATOR }]
+  const inRows = <T>(row: readonly T[]): readonly (readonly T[])[] =>
+    the.either('lengths', [row, []], [[], row])
+  const tally = { ciphertexts: inRows(ciphertexts) }
+  return proveFactors(
+    { fingerprint: the.text('fingerprint') },
+    tally,
+    inRows([the.encoded('factors')]),
+    key,
+    random,
+  )
+}
+
+/** The challenge of a decryption of tickets, and whether it verifies. Other factors come with the forgery that Belenios accepts. */
+function ticketDecryption(the: Inputs): unknown {
+  const exchange = { fingerprint: the.text('fingerprint') } as AnyElection
+  const [key, tally] = [the.scalar('key'), tallyOf(GENERATOR, the.point('ciphertexts'))]
+  const ciphertexts = ticketBytes(encodeRow(tally.ciphertexts[0]!))
+  const right = createTicketDecryption(exchange, ciphertexts, key, sameRandom())
+  const { factors, proofs } = unwrap(decodeLongDecryption(right, [1]))
+  const fingerprint = `${exchange.fingerprint}|tickets|${sha256Hex(concat(ciphertexts, ...factors.flat()))}`
+  const forged = encodeLongDecryption(aFalseDecryption({ fingerprint }, tally, key, sameRandom()))
+  const sent = the.either('factors', right, forged)
+  return [
+    proofs[0]![0]!.challenge,
+    verifyTicketDecryption(exchange, multiply(GENERATOR, key), ciphertexts, sent).ok,
+  ]
+}
+
+export const PROOFS: Readonly<Record<string, Row>> = {
+  'a choice is 0 or 1': (the) => answerText(the, false, 0),
+  'the number of choices': (the) => answerText(the, false, 1, () => the.text('sum')),
+  'blank, or an allowed number': (the) => answerText(the, true, 2),
+  'not blank, or nothing chosen': (the) => answerText(the, true, 3),
+  'one list is chosen': (the) =>
+    listsTexts(listsLayout([1]), s0(the), [[the.text('ciphertexts')]], the.text('sum'))[1],
+  'no candidate of another list': (the) =>
+    listsTexts(listsLayout([1]), s0(the), [[the.text('ciphertexts')]], '')[2],
+  'a candidate is chosen': (the) => nonzeroText(s0(the), [[the.text('ciphertexts')]]),
+  'a ranking, grades or a ticket': (the) =>
+    numbersText(the.point('election key'), s0(the), the.ciphertext('ciphertext')),
+  'the signature of a ballot': (the) => {
+    const secret = the.scalar('credential')
+    const unsigned = {
+      uuid: the.either('uuid', 'TheBridgeVote27', 'TheBridgeVote28'),
+      electionHash: the.bytes('fingerprint'),
+      credential: encodePoint(multiply(GENERATOR, secret)),
+      answers: [
+        { choices: the.ciphertext('ciphertexts'), proof: { challenge: 1n, response: the.scalar('proofs') } },
+      ],
+    }
+    return signAnyBallot(unsigned, secret, sameRandom()).signature.challenge
+  },
+  "a trustee's key": (the) => createTrusteeKey(the.scalar('key'), sameRandom()).proof.challenge,
+  'a certificate': (the) => {
+    const keys = { verification: the.point('verification key'), encryption: the.point('encryption key') }
+    const context = { size: 3 + the.number('size'), threshold: the.number('threshold') }
+    return signMessage(1n, certificateText(context, the.number('index'), keys), sameRandom()).challenge
+  },
+  'the coefficients of a dealer': (the) => coefficientsText([the.point('coefficients')]),
+  'the certificates that a dealer saw': (the) =>
+    certificatesText(
+      [{ message: the.text('certificates'), signature: ANY_PROOF }],
+      [the.point('coefficients')],
+    ),
+  'a share': (the) => sendMessage(1n, the.point('recipient'), the.text('share'), sameRandom()).data,
+  "a member's key": (the) => createMemberKey(1n, the.scalar('key'), sameRandom()).signature?.challenge,
+  'a complaint': (the) => {
+    const share = { alpha: the.point('alpha'), beta: the.point('beta'), data: the.bytes('data') }
+    return createComplaint(the.scalar('key'), share, sameRandom()).proof.challenge
+  },
+  'the generators of a shuffle': (the) => encodePoint(generators(4).points[the.number('index')]!),
+  'the first challenges of a shuffle': (the) =>
+    challengesOf({ fingerprint: the.text('fingerprint'), publicKey: GENERATOR }, permutation(the), 4)[
+      the.number('index')
+    ],
+  'the last challenge of a shuffle': (the) => {
+    const election = { fingerprint: the.text('fingerprint'), publicKey: the.point('election key') }
+    const [t1, t2, t3, t41, t42] = [
+      the.encoded('t1'),
+      the.encoded('t2'),
+      the.encoded('t3'),
+      the.encoded('t41'),
+      the.encoded('t42'),
+    ]
+    return challengeOf(election, permutation(the), {
+      t1,
+      t2,
+      t3,
+      t41,
+      t42,
+      tHats: [the.encoded('t^')],
+      cHats: [the.encoded('c^')],
+    })
+  },
+  'the weights of a shuffle': (the) => {
+    const [s1, s2, s3, s4] = [the.scalar('s1'), the.scalar('s2'), the.scalar('s3'), the.scalar('s4')]
+    const points = {
+      t1: ANY_POINT,
+      t2: ANY_POINT,
+      t3: ANY_POINT,
+      t41: ANY_POINT,
+      t42: ANY_POINT,
+      tHats: [],
+      c: [],
+      cHats: [],
+    }
+    const proof = { ...points, s1, s2, s3, s4, sHats: [the.scalar('s^')], sPrimes: [the.scalar("s'")] }
+    return weightsOf(the.scalar('last challenge'), proof)[the.number('index')]
+  },
+  "Belenios' decryption": (the) =>
+    createPartialDecryption(
+      { fingerprint: the.text('fingerprint') },
+      tallyOf(GENERATOR),
+      the.scalar('key'),
+      sameRandom(),
+    ).proofs[0]![0]!.challenge,
+  'a factor proof': (the) => challengeIn(factorProof(the, the.scalar('key'))),
+  'the nonce of a factor proof': (the) => {
+    const key = the.scalar('key')
+    const proof = factorProof(the, key, the.random('randomness'))
+    return modOrder(bigEndian(proof.subarray(32)) + key * bigEndian(proof.subarray(0, 32)))
+  },
+  'a decryption of tickets': ticketDecryption,
+  'an enrolment, or a ticket of a log-in': (the) =>
+    challengeIn(
+      createEnrolment(the.text('uuid'), the.text('name'), the.credential('credential'), sameRandom()).proof,
+    ),
+  'a paper code': (the) =>
+    challengeIn(
+      createPaperCode(the.text('uuid'), the.text('station'), the.credential('credential'), sameRandom())
+        .proof,
+    ),
+  'the weights of a batch of ballots': (the) => drawWeights(the.random('randomness'), 1),
+}

@@ -1,0 +1,140 @@
+/** Derived secrets, commitments and identifiers. */
+import { ticketsHash } from '../../../client/enrolment/receipts.ts'
+import { GENERATOR } from '../../../crypto/index.ts'
+import { exchangeUuid, groupOf } from '../../../election/any/exchange.ts'
+import { ceremonyKeys } from '../../../election/ceremony/certificate.ts'
+import { sendMessage } from '../../../election/ceremony/share.ts'
+import { credentialSecret, nextEvent } from '../../../election/index.ts'
+import { logInNonce } from '../../../election/log-in.ts'
+import { Passages } from '../../../enrolment/passage.ts'
+import { commitmentTo, sharesRoot } from '../../../ledger/ceremony.ts'
+import type { ElectionDraft } from '../../../ledger/index.ts'
+import { pollDrafts } from '../../../ledger/poll.ts'
+import { seal } from '../../../node/keys/keystore.ts'
+import {
+  type CeremonyPlace,
+  ceremonyPolynomial,
+  ceremonySeed,
+  mandatoryPrivateKey,
+  recordNumber,
+  trusteeSigningKey,
+} from '../../../node/keys/trustee-secrets.ts'
+import { draftHash } from '../../../node/trustee/views.ts'
+import { uuidOfContents } from '../../../office/drafts/exchange-drafts.ts'
+import type { Pen } from '../../../office/offices.ts'
+import { fingerprintOf } from '../../../office/voters/fixed-registers.ts'
+import type { Registered } from '../../../office/voters/register.ts'
+import { aQuestion } from '../../support/election/builders.ts'
+import { aDraft } from '../../support/ledger-builders.ts'
+import type { Inputs, Row } from './inputs.ts'
+
+function placeOf(the: Inputs): CeremonyPlace {
+  return { draftHash: the.bytes('draft hash'), members: [0, the.number('members')] }
+}
+
+/** A draft with its questions and times. */
+function commonOf(the: Inputs): ElectionDraft {
+  const questions = [aQuestion({ question: the.text('questions') })]
+  return aDraft({ questions, opensAt: the.number('opening'), closesAt: 10 + the.number('closing') })
+}
+
+function wholeDraftOf(the: Inputs): ElectionDraft {
+  const trustees = (name: string): ElectionDraft['mandatoryTrustees'] => [
+    { name: 'A', publicKey: the.bytes(name) },
+  ]
+  return {
+    ...commonOf(the),
+    name: the.text('name'),
+    description: the.text('description'),
+    registrars: [the.bytes('registrars')],
+    registrarThreshold: the.number("registrars' threshold"),
+    mandatoryTrustees: trustees('mandatory trustees'),
+    trustees: trustees('other trustees'),
+    trusteeThreshold: the.number("trustees' threshold"),
+  }
+}
+
+/** Two states that a desk has sealed. They differ, because each has a random nonce. */
+const DESK_KEY = new Uint8Array(32)
+const STATES = [0, 1].map(() => new Passages(DESK_KEY, () => 0).seal({ nonce: 'n', returnTo: 'r' }).state)
+
+export const SECRETS: Readonly<Record<string, Row>> = {
+  "the secret of a letter's credential or a ticket": (the) =>
+    credentialSecret(the.text('uuid'), the.credential('code')),
+  "a trustee's signing key": (the) => trusteeSigningKey(the.bytes('seed')),
+  'the draft hash': (the) => {
+    const draft = { ...wholeDraftOf(the), uuid: the.text('uuid') }
+    return draftHash(the.bytes('network'), { draft, administrator: the.bytes('administrator') })
+  },
+  "a mandatory trustee's key": (the) =>
+    mandatoryPrivateKey(the.bytes('seed'), placeOf(the), the.number('attempt')),
+  "a member's seed": (the) => ceremonySeed(the.bytes('seed'), placeOf(the), the.number('attempt')),
+  "a member's two keys": (the) => ceremonyKeys(the.text("member's seed")),
+  "a member's polynomial": (the) => {
+    const place = { ...placeOf(the), memberKeys: [the.bytes("members' keys")] }
+    return ceremonyPolynomial(the.bytes('seed'), place, the.number('attempt'), 4)[the.number('index')]
+  },
+  "a trustee's secrets of earlier releases": (the) => {
+    const [seed, attempt] = [the.bytes('seed'), the.number('attempt')]
+    const place = { networkId: the.bytes('network'), uuid: the.text('uuid') }
+    const [key, polynomial] = [
+      mandatoryPrivateKey(seed, place, attempt),
+      ceremonyPolynomial(seed, place, attempt, 1),
+    ]
+    return { key, polynomial, seed: ceremonySeed(seed, place, attempt) }
+  },
+  "the number of a trustee's file": (the) => recordNumber(the.bytes('seed'), the.text('uuid')),
+  'the key and nonce of a share': (the) =>
+    sendMessage(1n, GENERATOR, '', the.random('randomness')).data.subarray(0, 8),
+  'the commitment to coefficients': (the) => {
+    const act = { uuid: the.text('uuid'), attempt: the.number('attempt'), trustee: the.bytes('trustee') }
+    return commitmentTo({ networkId: the.bytes('network'), ...act }, the.bytes('coefficients'))
+  },
+  'the commitment to shares': (the) => sharesRoot([the.bytes('shares')]),
+  'an event of the board': (the) => {
+    const parent = { hash: the.bytes('parent'), height: the.number('height') }
+    return nextEvent(parent, the.either('type', 'Ballot', 'Result'), the.bytes('payload')).head.hash
+  },
+  'the nonce of a log-in': (the) =>
+    logInNonce(
+      the.bytes('network'),
+      [{ election: the.text('uuids'), credential: the.bytes('tickets') }],
+      the.bytes('salt'),
+    ),
+  "the tickets in a desk's receipt": (the) =>
+    ticketsHash([
+      {
+        election: the.text('uuids'),
+        credential: the.text('tickets'),
+        proof: the.text('proofs'),
+        ballot: the.text('ballots'),
+      },
+    ]),
+  'the verifier of a log-in (PKCE)': (the) =>
+    new Passages(the.either("desk's key", DESK_KEY, new Uint8Array(32).fill(1)), () => 0).open(
+      the.either('state', STATES[0]!, STATES[1]!),
+    )?.verifier,
+  'the uuid of an exchange': (the) => exchangeUuid(the.text('election'), the.number('number')),
+  'the group of a ticket': (the) => groupOf(the.bytes('ticket'), 1000 + the.number('groups')),
+  'the uuid of an election with exchanges': (the) => {
+    const origin = { networkId: the.bytes('network'), administrator: the.bytes('administrator') }
+    return uuidOfContents(
+      aDraft({ name: the.text('draft') }),
+      { voters: the.number('plan of exchanges') },
+      origin,
+    )
+  },
+  'the id of a poll': (the) => {
+    const names = { poll: 'A poll', electorates: [the.text('names')] }
+    return pollDrafts(the.bytes('network'), the.bytes('administrator'), names, [commonOf(the)]).id
+  },
+  'the fingerprint of a register': (the) => {
+    const credential = the.bytes('credentials')
+    const person = { name: the.text('people'), credentialOf: () => credential } as Registered
+    return fingerprintOf([person], { privateKey: the.bytes("registrar's key") } as Pen)
+  },
+  'the key of a keystore': async (the) => {
+    const protection = { passphrase: the.text('passphrase'), scryptN: the.either('cost', 1024, 2048) }
+    return (await seal(DESK_KEY, the.text('purpose'), protection, the.random('salt'))).cipher.tag
+  },
+}

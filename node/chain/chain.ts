@@ -163,7 +163,7 @@ export class Chain {
     return this.#isVerifiedElsewhere(id) || this.#verified.has(id)
   }
 
-  /** Whether a final block has this transaction. The index knows 8 bytes of each id, so blocks must not depend on this. */
+  /** Whether a final block has this transaction. Only for the pool, because the index knows 8 bytes of each id. */
   async isFinal(id: Uint8Array): Promise<boolean> {
     return (await this.#dependencies.store.places(id)).length > 0
   }

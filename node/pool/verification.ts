@@ -38,7 +38,7 @@ const REPEATABLE: ReadonlySet<TransactionKind> = new Set([
 const REPEATED: PoolOutcome = {
   code: 'wrong-step',
   detail:
-    'this transaction was final before, and is not taken again; to go back to an earlier roll, another registrar must publish it',
+    'this transaction was final before; if it brings back an earlier roll, another registrar must publish that roll',
 }
 
 /** Transactions that are verified together. */

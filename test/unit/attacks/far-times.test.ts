@@ -18,12 +18,12 @@ import { throughOlderNode } from '../../support/older-node.ts'
 
 const FAR = { opensAt: 9e15, closesAt: Number.MAX_SAFE_INTEGER }
 
-/** Returns a network of one validator whose chain has a draft with these times, the longest name and the most weight. */
+/** Returns a network whose chain has a draft with these times, the longest name and the most weight. */
 async function aNetworkWithFarDraft(): Promise<{ readonly network: NodeNetwork; readonly uuid: string }> {
   const network = aNodeNetwork(1, undefined, undefined, { protocolVersion: 3 })
   await network.start(0)
   const draft = aDraft({ ...FAR, name: '"\n\\'.padEnd(MAX_TEXT_BYTES, '$&'), description: '' })
-  const prepared = aPreparation(network.networkId, draft, aRoll(2, [MAX_TOTAL_WEIGHT - 1n]))
+  const prepared = aPreparation(network.networkId, draft, aRoll(2, [MAX_TOTAL_WEIGHT - 1n]), true)
   for (const one of [prepared.draft, ...prepared.chunks, ...prepared.signatures.slice(0, 2)])
     await throughOlderNode(network, 0, one)
   await network.run(5000)

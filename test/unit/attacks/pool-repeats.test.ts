@@ -57,7 +57,7 @@ describe('the pool of a network before protocol version 4', () => {
   })
 })
 
-/** Returns a chain on which voter 0 has used up this minute, in an election that ends so long after the minute began. */
+/** Returns a chain on which voter 0 has used up a minute. The election closes `leftMs` after this minute began. */
 async function aUsedMinute(
   protocolVersion: number,
   leftMs: number,

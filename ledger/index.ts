@@ -97,7 +97,7 @@ export {
   verifyOutline,
 } from './outline.ts'
 export { splitStrikes } from './paper.ts'
-export { agreedTotals, excessOverRoll, openStatements } from './paper-totals.ts'
+export { agreedTotals, excessOverRoll, unspentStatements } from './paper-totals.ts'
 export { splitRoll } from './pending-roll.ts'
 export * from './poll.ts'
 export * from './proofs.ts'

@@ -82,13 +82,13 @@ export function applyPaperTotals(
   const next = withRecord(election, { paper: { ...before, totals: stated } })
   if (safeguards === undefined) return next
   const isStanding = safeguards.agreement !== undefined && isSame(safeguards.agreement.totals, totals)
-  const agreeing = openStatements(next.record).filter((one) => isSame(one.totals, totals))
+  const agreeing = unspentStatements(next.record).filter((one) => isSame(one.totals, totals))
   if (isStanding || agreeing.length < draft.registrarThreshold) return next
   return withRecord(next, { safeguards: { ...safeguards, agreement: agreementOn(next.record, totals) } })
 }
 
 /** Returns the registrars' latest statements that can still count towards other totals than the agreed ones. */
-export function openStatements({ paper, safeguards }: ElectionRecord): Paper['totals'] {
+export function unspentStatements({ paper, safeguards }: ElectionRecord): Paper['totals'] {
   const spent = safeguards?.agreement?.numbers ?? []
   return (paper?.totals ?? []).filter(({ registrar, number }) => number > (spent[registrar] ?? 0))
 }

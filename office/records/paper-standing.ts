@@ -6,8 +6,8 @@ import {
   agreedTotals,
   type ElectionRecord,
   excessOverRoll,
-  openStatements,
   type PaperTotals,
+  unspentStatements,
   votersOnPaper,
 } from '../../ledger/index.ts'
 
@@ -43,7 +43,7 @@ export function fateOf(record: ElectionRecord, { registrar, totals }: StatedTota
   if (agreed !== undefined && areSameTotals(agreed, totals)) return 'agreed'
   if (excessOverRoll(record, totals) !== undefined) return 'over-roll'
   if (agreed === undefined) return 'waiting'
-  return openStatements(record).some((open) => open.registrar === registrar) ? 'challenging' : 'overruled'
+  return unspentStatements(record).some((open) => open.registrar === registrar) ? 'challenging' : 'overruled'
 }
 
 /** How far the registrars are. All of them are named by their public keys. */

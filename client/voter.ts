@@ -97,6 +97,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
       void loadKernels()
       return electionOf(known)
     },
+    custody: async (uuid) => (await loaded(import('./questions/custody.ts'))).readCustody(reader(), uuid),
     enrol: ({ election, name }) => {
       if (!isUuid(election))
         throw new PsephosError('unknown-election', `"${election}" is not the id of an election`)
@@ -157,9 +158,14 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
 }
 
 /** What only voters need who enrol with a log-in. */
-async function logIns(): Promise<typeof import('./enrolment/log-ins.ts')> {
+function logIns(): Promise<typeof import('./enrolment/log-ins.ts')> {
+  return loaded(import('./enrolment/log-ins.ts'))
+}
+
+/** Waits for a part of the client that pages load on demand. */
+async function loaded<T>(part: Promise<T>): Promise<T> {
   try {
-    return await import('./enrolment/log-ins.ts')
+    return await part
   } catch (error) {
     throw new PsephosError('no-peer', 'a part of this page did not load; try again', error)
   }

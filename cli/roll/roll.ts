@@ -2,6 +2,7 @@
 import { toHex } from '../../base/index.ts'
 import { MIN_BATCH_TICKETS, undecidedStrikes } from '../../ledger/index.ts'
 import { usageError } from '../../office/error.ts'
+import { custodyText } from '../../office/records/custody.ts'
 import type { CheckedRoll, RollCheckOptions, SignedRoll, SigningOptions } from '../../office/voters/roll.ts'
 import { checkRoll, publishRollFile, signRollFile } from '../../office/voters/roll.ts'
 import { type StrikeOptions, strikeVoters } from '../../office/voters/strike.ts'
@@ -11,7 +12,14 @@ export async function runCheck(file: string, options: RollCheckOptions, context:
   const { voters: list, election } = options
   if (election === undefined && (options.home ?? options.genesis ?? options.peer) !== undefined)
     throw usageError('say with --election UUID which election of the network the roll is for')
-  const { roll, weights, standing, compared, isExchanged = false } = await checkRoll(file, options, context)
+  const {
+    roll,
+    weights,
+    standing,
+    compared,
+    custody,
+    isExchanged = false,
+  } = await checkRoll(file, options, context)
   const hash = toHex(roll.hash)
   const totalWeight = roll.entries.reduce((sum, { weight }) => sum + weight, 0n)
   context.say(
@@ -21,6 +29,7 @@ export async function runCheck(file: string, options: RollCheckOptions, context:
       ? [`It follows from the exchanges of election ${election}: their archives were verified here.`]
       : []),
     ...(standing === undefined ? [] : [standingText(standing, election)]),
+    ...(custody === undefined ? [] : custodyText(custody)),
   )
   const voters = roll.entries.length
   context.end({
@@ -32,6 +41,7 @@ export async function runCheck(file: string, options: RollCheckOptions, context:
     compared,
     ...(isExchanged && { isExchanged }),
     ...standing,
+    ...(custody && { custody }),
   })
 }
 

@@ -10,6 +10,7 @@ import type { AnyQuestion } from '../../election/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readText, requireFree, writeNewFile } from '../../office/files.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { custodyText } from '../../office/records/custody.ts'
 import type { Answers, Context } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
@@ -44,14 +45,27 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
   for (const path of [options.receipt, options.challenge]) if (path !== undefined) await requireFree(path)
   const credential = await readCredential(options.credential, uuid, context)
   const vote = async ({ client, trust }: Connection): Promise<void> => {
+    // With given answers, this runs beside the encryption, so that it costs no round trip.
+    const telling = tellCustody(client, uuid, context)
+    if (given === undefined) await telling
     const answers = given ?? (await askAnswers(await questionsOf(client, uuid), terminal!, context))
-    const prepared = await prepare(client, { uuid, credential, answers }, context)
+    const [prepared] = await Promise.all([
+      prepare(client, { uuid, credential, answers }, context).finally(() => telling),
+      telling,
+    ])
     if (options.challenge !== undefined && (await isChallenged(prepared, context)))
       return endChallenged(uuid, prepared, options.challenge, context)
     const cast = await castIt(prepared, options, context)
     await endCast(uuid, cast, { ...options, networkId: trust.networkId }, context)
   }
   await withNetwork(options, context, vote, { shelf: ballotFiles(options.keep) })
+}
+
+/** Says who can decrypt. If that cannot be read, the voter can still vote. */
+async function tellCustody(client: Client, uuid: string, context: Context): Promise<void> {
+  const custody = await client.custody(uuid)
+  if (custody.ok) for (const line of custodyText(custody.value)) context.progress(line)
+  else context.progress(`could not find out who can decrypt: ${custody.error.detail}`)
 }
 
 async function readAnswers(text: string): Promise<readonly (readonly number[])[]> {
@@ -159,7 +173,10 @@ async function endCast(
       'On another device: psephos receipt check TEXT --genesis FILE --peer ADDRESS',
     )
   }
-  context.say('You may vote again until the election closes: the last ballot counts.')
+  context.say(
+    'You may vote again until the election closes: the last ballot counts.',
+    'Anybody who has seen your credential or this tracker can find out whether you vote again, here or on paper.',
+  )
   const receipt = options.receipt === undefined ? {} : { receipt: options.receipt }
   context.end({ ok: true, election: uuid, tracker, height, ballot: name, ...receipt })
 }

@@ -30,11 +30,15 @@ export function methodText(question: NumbersQuestion, { texts, number }: CountWo
   return stated && texts.method(texts.methods[stated.method], number(stated.settings.seats ?? 1))
 }
 
-/** Explains the ballots for a question by the method that it states. Without a known one, shows how many ballots gave each answer which number. */
+/**
+ * Explains the ballots for a question by the method that it states. Without a known one, shows how many ballots gave each
+ * answer which number. So it does with `hasPaper`, because rounds, places and winners of a part of the ballots mislead.
+ */
 export function explainNumbers(
   question: NumbersQuestion,
   ballots: Numbers,
   words: CountWords,
+  hasPaper = false,
 ): readonly CountPart[] {
   const { texts, number } = words
   // The decrypted credentials look like numbers, but these mean nothing.
@@ -43,12 +47,16 @@ export function explainNumbers(
       { kind: 'text', lines: [texts.exchanged(number(ballots.length))], isResult: true },
       ...textPart(texts.exchange),
     ]
+  const all = texts.ballotsWithNumbers(number(ballots.length), number(blankIn(ballots)))
+  if (hasPaper)
+    return [
+      { kind: 'text', lines: [texts.onPaper], isResult: true },
+      ...textPart(methodText(question, words) ?? texts.noMethod, all),
+      givenNumbers(question, ballots, words),
+    ]
   const counted = countNumbers(question, ballots)
   if (counted !== undefined) return explainCount(counted, words)
-  return [
-    ...textPart(texts.ballotsWithNumbers(number(ballots.length), number(blankIn(ballots))), texts.noMethod),
-    givenNumbers(question, ballots, words),
-  ]
+  return [...textPart(all, texts.noMethod), givenNumbers(question, ballots, words)]
 }
 
 function winnersPart({ answers, outcome: { winners, seats } }: Counted, words: CountWords): TextPart {

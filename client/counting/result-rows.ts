@@ -2,7 +2,7 @@
 import type { NumbersQuestion } from '../../election/any/index.ts'
 import { type AnyQuestion, type Counts, choiceNames, isNumbers } from '../../election/index.ts'
 import { agreedTotals, type ElectionRecord, type PaperTotals } from '../../ledger/index.ts'
-import { type Figures, pollFigures, recordFigures } from '../records/figures.ts'
+import { type Figures, hasPaperBallots, pollFigures, recordFigures } from '../records/figures.ts'
 import type { CertifiedPoll } from '../types.ts'
 import type { Numbers } from './counted.ts'
 import { explainNumbers } from './explain.ts'
@@ -23,10 +23,7 @@ export function resultHeading(
 
 /** Returns the rows of an election's result. */
 export function resultRows(record: ElectionRecord, result: Counts): readonly (readonly string[])[] {
-  const { numbers } = recordFigures(record)
-  return rowsOf(record.draft.questions, { result, ...(numbers && { numbers }) }, agreedTotals(record), [
-    record,
-  ])
+  return rowsOf(record.draft.questions, { ...recordFigures(record), result }, agreedTotals(record), [record])
 }
 
 /** Returns the rows of a poll: first the sum, then each electorate that has a result. */
@@ -48,10 +45,11 @@ export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
 /** A row for each answer, and rows with the numbers of ballots and voters. */
 function rowsOf(
   questions: readonly AnyQuestion[],
-  { result = [], numbers }: Pick<Figures, 'result' | 'numbers'>,
+  figures: Pick<Figures, 'result' | 'numbers' | 'paper'>,
   paper: PaperTotals | undefined,
-  records: readonly Pick<ElectionRecord, 'ballots' | 'voted' | 'paper'>[],
+  records: readonly Pick<ElectionRecord, 'ballots' | 'voted'>[],
 ): readonly (readonly string[])[] {
+  const { result = [], numbers } = figures
   const counts = (electronic: bigint, onPaper: bigint | undefined): readonly string[] => [
     `${electronic}`,
     onPaper === undefined ? '' : `${onPaper}`,
@@ -60,26 +58,31 @@ function rowsOf(
   const total = (what: 'ballots' | 'voted'): bigint =>
     BigInt(records.reduce((sum, one) => sum + one[what], 0))
   const onPaper = paper && BigInt(paper.ballots)
-  // Each voter on paper was struck off.
-  const struck = records.reduce((sum, one) => sum + (one.paper?.struck ?? 0), 0)
+  const struck = figures.paper?.struck ?? 0
   return [
     ...questions.flatMap((question, i) =>
       isNumbers(question)
-        ? numberRows(question, numbers?.[i] ?? [])
+        ? numberRows(question, numbers?.[i] ?? [], hasPaperBallots(figures))
         : choiceNames(question, '(blank)').map((answer, k) => [
             ...[question.question, answer],
             ...counts(result[i]?.[k] ?? 0n, paper && (paper.counts[i]?.[k] ?? 0n)),
           ]),
     ),
     ['', 'ballots', ...counts(total('ballots'), onPaper)],
-    ['', 'voters', ...counts(total('voted'), paper && BigInt(struck))],
+    ['', 'voters', ...counts(total('voted'), paper !== undefined || struck > 0 ? BigInt(struck) : undefined)],
   ]
 }
 
 /** A row for each figure in the tables that explain a count of rankings or grades. */
-function numberRows(question: NumbersQuestion, ballots: Numbers): readonly (readonly string[])[] {
+function numberRows(
+  question: NumbersQuestion,
+  ballots: Numbers,
+  hasPaper: boolean,
+): readonly (readonly string[])[] {
   const { texts } = PLAIN_ENGLISH
-  return explainNumbers(question, ballots, PLAIN_ENGLISH).flatMap((part) => {
+  return explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper).flatMap((part) => {
+    if (hasPaper && part.kind === 'text' && part.isResult === true)
+      return [[question.question, '', '', '', '', part.lines.join(' ')]]
     if (part.kind !== 'table') return []
     const at = part.head.indexOf(texts.answer)
     return part.rows.flatMap((row) =>

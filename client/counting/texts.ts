@@ -80,7 +80,10 @@ export const COUNT_TEXTS = {
   numbersGiven: 'How many ballots gave each answer which number',
   over: (number: string) => `over ${number}`,
 
-  onPaper: 'Rankings and grades on paper are not in this count. They are counted apart.',
+  onPaper:
+    'No winner can be named from these ballots alone. People also voted on paper, and their rankings and grades must be counted together with the electronic ones.',
+  paperUnknown:
+    'This count has only the electronic ballots. If people also voted on paper, it does not decide who wins.',
 }
 
 /** The form of the texts in every language. */

@@ -77,11 +77,28 @@ export function splitVotes(
 
 function paperFigures(record: ElectionRecord): PaperFigures | undefined {
   const { paper, phase } = record
-  if (paper === undefined) return undefined
-  const totals = agreedTotals(record)
-  const leftOut = phase === 'open' ? paper.withdrawn : paper.leftOut
   const struck = votersOnPaper(record)
+  if (paper === undefined && struck === 0) return undefined
+  const totals = agreedTotals(record)
+  const leftOut = (phase === 'open' ? paper?.withdrawn : paper?.leftOut) ?? 0
   return { struck, undecided: undecidedStrikes(record), leftOut, ...(totals && { totals }) }
+}
+
+/** Whether people voted on paper. Their rankings and grades are in no count, so the electronic ones name no winners. */
+export function hasPaperBallots({ paper }: Pick<Figures, 'paper'>): boolean {
+  return paper !== undefined && (paper.struck > 0 || (paper.totals?.ballots ?? 0) > 0)
+}
+
+/** Whether a result lacks votes on paper: their totals are not agreed yet, or they have rankings or grades. */
+export function lacksPaperVotes(figures: Pick<Figures, 'paper' | 'questions'>): boolean {
+  return (
+    hasPaperBallots(figures) && (figures.paper?.totals === undefined || figures.questions.some(isNumbers))
+  )
+}
+
+/** The number of people who voted, electronically or on paper. */
+export function allVoters({ voted, paper }: Pick<Figures, 'voted' | 'paper'>): number {
+  return voted + (paper?.struck ?? 0)
 }
 
 /** The votes of everybody, electronic and on paper. Undefined if there is no result. */

@@ -19,8 +19,13 @@ import {
   placeOfOwner,
   stepText,
 } from '../../ledger/index.ts'
+import { holderText } from '../custody/index.ts'
 import { isoTime } from '../time.ts'
 import type { ElectionWithCeremony } from '../types.ts'
+import { keyHolder, type Offices } from './custody.ts'
+
+export type { Custody, KeyHolder } from '../api.ts'
+export * from './custody.ts'
 
 /** Names that a sentence lists. Further names are only counted. */
 const NAMED = 8
@@ -146,10 +151,17 @@ const PARTS: Readonly<Record<CeremonyStep, string>> = {
   done: 'key share',
 }
 
-/** The trustees needed to decrypt: `any 3 of 4 trustees`, or `A and B with any 2 of 3 others`. */
-export function thresholdText({ record, ceremony }: ElectionWithCeremony): string {
+/**
+ * The trustees needed to decrypt: `any 3 of 4 trustees`, or `A and B with any 2 of 3 others`. Without `offices`, the
+ * names are those that the draft claims.
+ */
+export function thresholdText({ record, ceremony }: ElectionWithCeremony, offices?: Offices): string {
   const { mandatoryTrustees, trustees, trusteeThreshold } = record.draft
-  const mandatory = listText(mandatoryTrustees.map(({ name }) => name))
+  const mandatory = listText(
+    mandatoryTrustees.map((party) =>
+      offices === undefined ? party.name : holderText(keyHolder(party, offices)),
+    ),
+  )
   if (trustees.length === 0) return mandatory
   const any = `any ${trusteeThreshold} of ${ceremony.members.length}`
   return mandatoryTrustees.length === 0 ? `${any} trustees` : `${mandatory} with ${any} others`

@@ -1,6 +1,6 @@
 /** Rankings and grades: who wins, and how the ballots were counted, in the language of the texts. */
 import { type CountPart, type CountWords, explainNumbers } from '../../client/counting/index.ts'
-import type { Figures } from '../../client/index.ts'
+import { type Figures, hasPaperBallots } from '../../client/index.ts'
 import { isNumbers } from '../../election/index.ts'
 import { countTexts } from '../../pages/index.ts'
 import { namesText } from '../names.ts'
@@ -9,7 +9,8 @@ import type { Texts } from '../texts/en.ts'
 /** The explained counts, by the number of the question from 0. Questions whose votes are added up have none. */
 export type Explained = ReadonlyMap<number, readonly CountPart[]>
 
-export async function explained(texts: Texts, { questions, numbers = [] }: Figures): Promise<Explained> {
+export async function explained(texts: Texts, figures: Figures): Promise<Explained> {
+  const { questions, numbers = [] } = figures
   const found = new Map<number, readonly CountPart[]>()
   if (!questions.some(isNumbers)) return found
   const words: CountWords = {
@@ -26,11 +27,12 @@ export async function explained(texts: Texts, { questions, numbers = [] }: Figur
     all: (names) => namesText(texts, names),
   }
   for (const [i, question] of questions.entries())
-    if (isNumbers(question)) found.set(i, explainNumbers(question, numbers[i] ?? [], words))
+    if (isNumbers(question))
+      found.set(i, explainNumbers(question, numbers[i] ?? [], words, hasPaperBallots(figures)))
   return found
 }
 
-/** The sentences that say who wins. */
+/** The sentences that say who wins, or why that is open. */
 export function winnerLines(parts: readonly CountPart[]): readonly string[] {
   return parts.flatMap((part) => (part.kind === 'text' && part.isResult === true ? part.lines : []))
 }

@@ -1,6 +1,6 @@
 /** The result of an election, or of several groups, for people: as tables on a page, as a workbook, and as a text for the notice board. */
 
-import { allVotes, type Figures, wholeOf } from '../../client/index.ts'
+import { allVoters, allVotes, type Figures, hasPaperBallots, wholeOf } from '../../client/index.ts'
 import { choiceNames, isNumbers } from '../../election/index.ts'
 import type { ElectionRecord, PaperTotals } from '../../ledger/index.ts'
 import { partsHtml } from '../../office/report/count.ts'
@@ -124,8 +124,8 @@ export function totalsHtml(texts: Texts, { draft }: ElectionRecord, { ballots, c
   return html`<p>${t.totals.ballots}: <strong>${numberText(texts, ballots)}</strong></p>${tables}`
 }
 
-function turnoutText(texts: Texts, { voted, roll, paper }: Figures): string {
-  return shareText(texts, voted + (paper?.struck ?? 0), roll?.voters ?? 0)
+function turnoutText(texts: Texts, figures: Figures): string {
+  return shareText(texts, allVoters(figures), figures.roll?.voters ?? 0)
 }
 
 /** Returns the same as an .xlsx file. */
@@ -161,7 +161,7 @@ export async function noticeText(
   const counts = await explained(texts, figures)
   const t = texts.afterwards.result
   const whole = wholeOf(figures)
-  const { voted, roll, paper } = figures
+  const { roll, paper } = figures
   const questions = outcomesOf(texts, figures).map(({ question, lines }, i) =>
     [
       question,
@@ -173,11 +173,11 @@ export async function noticeText(
     ].join('\n'),
   )
   const people = t.noticeTurnout(
-    numberText(texts, voted + (paper?.struck ?? 0)),
+    numberText(texts, allVoters(figures)),
     numberText(texts, roll?.voters ?? 0),
     turnoutText(texts, figures),
   )
-  const isPartial = paper !== undefined && paper.totals === undefined
+  const isPartial = hasPaperBallots(figures) && paper?.totals === undefined
   return [
     t.noticeBegin(figures.name, ended),
     ...(isPartial ? [t.noticeWithoutPaper] : []),

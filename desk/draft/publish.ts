@@ -1,12 +1,13 @@
 /** Publishes an election: shows everything once more, wants its name typed, and says that nobody can change it afterwards. */
 import { ok, type Refusal, type Result } from '../../base/index.ts'
 import { createUuid } from '../../election/index.ts'
-import { allTrustees, type ElectionDraft } from '../../ledger/index.ts'
+import type { ElectionDraft } from '../../ledger/index.ts'
 import { systemRandom } from '../../node/random.ts'
 import type { DraftSurroundings } from '../../office/drafts/draft-file.ts'
 import type { ExchangePlan } from '../../office/drafts/exchange-plan.ts'
 import { foreign, html, listed } from '../../office/report/html.ts'
 import { nameKey } from '../../office/voters/names.ts'
+import { custodySection } from '../elections/custody.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
 import type { ElectionFolder } from '../folder/election.ts'
@@ -14,7 +15,6 @@ import type { Form } from '../forms.ts'
 import { actions, button, facts, field, form, hidden, passphraseField } from '../frame/parts.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
-import { namesText } from '../names.ts'
 import { risksHtml } from '../network/risks.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { zonedText } from '../times.ts'
@@ -76,6 +76,7 @@ async function checking(
 <div class="sheet"><h2>${foreign(draft.name)}</h2>${draft.description === '' ? undefined : html`<p class="lines">${foreign(draft.description)}</p>`}
 ${questionsHtml(texts, read.value.draft.questions)}</div>
 ${factsOf(visit, read.value, draft)}
+${await custodySection(visit, { record: { draft: read.value.draft, administrator: situation.administrator } })}
 ${warningsHtml(texts, warnings)}
 ${await risksHtml(texts, town!)}
 ${situation.files.isTried ? undefined : html`<p>${t.notTried} <a href="${linkTo('trial', { election: uuid })}">${texts.elections.tasks.trial}</a></p>`}
@@ -134,9 +135,7 @@ function factsOf(
   const groups = groupNames(content)
   const { timeZone } = content
   const t = texts.publish
-  const { opensAt, closesAt, registrars, registrarThreshold, mandatoryTrustees, trusteeThreshold } = draft
-  const names = allTrustees(draft).map(({ name }) => name)
-  const needed = mandatoryTrustees.length + trusteeThreshold
+  const { opensAt, closesAt, registrars, registrarThreshold } = draft
   return facts([
     ...(groups.length === 0
       ? []
@@ -145,7 +144,6 @@ function factsOf(
     [t.opens, zonedText(texts, opensAt, timeZone)],
     [t.closes, zonedText(texts, closesAt, timeZone)],
     [t.registrars, t.registrarRule(registrarThreshold, registrars.length)],
-    [t.trustees, t.trusteeRule(namesText(texts, names), needed, names.length)],
   ])
 }
 

@@ -4,6 +4,7 @@ import type { CertifiedElection } from '../../client/index.ts'
 import { isUuid, payloadHash } from '../../election/index.ts'
 import { readText } from '../../office/files.ts'
 import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
+import type { Html } from '../../office/report/html.ts'
 import { isPutAway } from '../afterwards/journal.ts'
 import { accessOf } from '../draft/content.ts'
 import { publishedPoll } from '../draft/groups.ts'
@@ -18,6 +19,7 @@ import { attendanceUntil } from '../polling/attendance-file.ts'
 import { paperFileOf } from '../polling/paper-file.ts'
 import type { DeskFiles, Situation } from '../tasks/index.ts'
 import { isTried } from '../trial/record.ts'
+import { custodySection } from './custody.ts'
 
 /** An election as its pages see it. */
 export interface ElectionVisit {
@@ -30,6 +32,8 @@ export interface ElectionVisit {
   readonly poll?: string | undefined
   /** The name for people; empty if it has none yet. */
   readonly name: string
+  /** Says who can decrypt, for the pages on which a registrar signs. Undefined before the election is published. */
+  readonly custody?: Html | undefined
 }
 
 /** Reads an election. Returns undefined if neither the desk nor the network has it. */
@@ -83,6 +87,7 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     reading,
     situation,
     poll,
+    custody: reading.value && (await custodySection(visit, reading.value)),
     name: reading.value?.record.draft.name ?? draft.name,
   }
 }

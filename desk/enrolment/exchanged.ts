@@ -37,7 +37,7 @@ function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}
   }
   return {
     ...common,
-    body: html`${report}<p>${t.exchangedStory}</p>
+    body: html`${report}<p>${t.exchangedStory}</p>${election.custody}
 ${form(
   'exchanged',
   html`${hidden('election', uuid)}${passphraseField(texts, 'registrar', mistakes)}${actions(button(t.sign))}`,

@@ -85,7 +85,7 @@ ${faults.length === 0 ? undefined : html`<div class="panel"><h3>${t.faults}</h3>
 
 function signing(
   { texts, now }: Visit,
-  { uuid }: ElectionVisit,
+  { uuid, custody }: ElectionVisit,
   { closesAt, at, rolls, enrolled }: Counted,
   mistakes: Mistakes,
 ): Html | undefined {
@@ -96,7 +96,7 @@ function signing(
   if (rolls.length === 0) return html`<p class="panel">${t.nobody}</p>`
   return form(
     'enrolment',
-    html`<h2>${t.signTitle}</h2><p>${t.signStory(enrolled)}</p>${hidden('election', uuid)}
+    html`${custody}<h2>${t.signTitle}</h2><p>${t.signStory(enrolled)}</p>${hidden('election', uuid)}
 ${passphraseField(texts, 'registrar', mistakes)}
 ${actions(button(t.sign, 'sign'))}`,
   )

@@ -70,7 +70,7 @@ ${situation.files.roll === undefined ? undefined : filesHtml(texts, uuid)}<p><a 
     title: t.title,
     back,
     mistakes,
-    body: html`${report}<p>${t.story(count)}</p><p>${t.secret}</p>
+    body: html`${report}<p>${t.story(count)}</p><p>${t.secret}</p>${election.custody}
 ${form(
   'codes',
   html`${hidden('election', uuid)}${passphraseField(texts, 'registrar', mistakes)}

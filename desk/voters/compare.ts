@@ -72,6 +72,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
     body: html`${workReport(visit, place)}${differencesHtml(visit, place)}
 <p>${comparing === 'sign' ? t.story(publisher, journal.voters.voters) : t.keepStory}</p>
 ${situation.files.roll === undefined || comparing === 'keep' ? undefined : html`<p class="panel">${t.twoLists(publisher)}</p>`}
+${election.custody}
 <h2>${t.limits}</h2><p>${t.limitsStory(publisher)}</p><ul>${t.limitsList.map((one) => html`<li>${one}</li>`)}</ul>
 ${fileForm(
   'compare',

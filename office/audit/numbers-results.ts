@@ -26,7 +26,9 @@ export interface NumbersResult {
 
 /** Explains the count of rankings or grades. */
 export function numbersText(question: NumbersQuestion, ballots: Numbers): string {
-  return partsText(explainNumbers(question, ballots, PLAIN_ENGLISH))
+  const text = partsText(explainNumbers(question, ballots, PLAIN_ENGLISH))
+  // An archive does not say whether people voted on paper.
+  return exchangeIn([question]) === undefined ? `${text}\n\n${PLAIN_ENGLISH.texts.paperUnknown}` : text
 }
 
 export function numbersJson(question: NumbersQuestion, votes: Numbers): NumbersResult {

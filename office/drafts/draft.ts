@@ -1,4 +1,5 @@
 /** Drafts an election with its exchanges, or a poll over several electorates, from a file that an administrator wrote. */
+import { type Custody, custodyOf } from '../../client/index.ts'
 import { createUuid } from '../../election/index.ts'
 import type { ElectionDraft } from '../../ledger/index.ts'
 import { systemRandom } from '../../node/random.ts'
@@ -10,6 +11,7 @@ import { machineTimeZone } from '../local-time.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
 import { readStructured } from '../reading/structured.ts'
+import { custodyText } from '../records/custody.ts'
 import { risksText, versionIn } from '../risks.ts'
 import { sendAndWait } from '../transact.ts'
 import { warnOfWeights } from '../voters/roll.ts'
@@ -60,11 +62,12 @@ export async function draftFromFile(
   const weights = list && { weights: warnOfWeights(list.voters, desk) }
   const timeZone = timeZoneOf(json) ?? machineTimeZone()
   const isWanted = async (
+    custody: (draft: ElectionDraft) => Custody,
     draft: ElectionDraft | undefined,
     more: readonly string[] = [],
   ): Promise<boolean> => {
     if (draft === undefined) return false
-    const lines = [...draftPreview(draft, timeZone), ...more]
+    const lines = [...draftPreview(draft, timeZone), ...more, '', ...custodyText(custody(draft))]
     if (options.dryRun === true) {
       for (const line of lines) desk.progress(line)
       return false
@@ -79,7 +82,10 @@ export async function draftFromFile(
         `translations: ${path}. Copy this file to translations/ in the home of each node that serves pages, and beside pages on other servers`,
       )
   }
-  return withOffice('administrator', options, desk, async (connection, administrator, { next: genesis }) => {
+  return withOffice('administrator', options, desk, async (connection, administrator, offices) => {
+    const genesis = offices.next
+    const custody = (draft: ElectionDraft): Custody =>
+      custodyOf({ record: { draft, administrator: administrator.publicKey } }, offices)
     await warnOfRisks(connection, desk)
     const newUuid = (): string => (exchange === undefined ? createUuid(systemRandom) : UNNAMED)
     const surroundings = { genesis, now: Date.now(), newUuid }
@@ -95,7 +101,7 @@ export async function draftFromFile(
         ofFile(file, read),
       )
       for (const warning of planned.warnings) desk.warn(warning)
-      if (!(await isWanted(planned.drafts[0], pollPreview(planned, timeZone)))) return undefined
+      if (!(await isWanted(custody, planned.drafts[0], pollPreview(planned, timeZone)))) return undefined
       const drafted = await draftPoll(connection, planned, administrator, options.timeout, desk)
       await keepTranslations()
       return { draft: planned.drafts[0]!, poll: drafted, ...weights }
@@ -110,12 +116,12 @@ export async function draftFromFile(
       const { election, plan, exchanges } = all
       for (const warning of exchangeWarnings(plan, election, parameters)) desk.warn(warning)
       const preview = [...exchangePreview(plan, election, timeZone), ...sizesPreview(plan)]
-      if (!(await isWanted(election, preview))) return undefined
+      if (!(await isWanted(custody, election, preview))) return undefined
       const height = await draftExchanged(connection, all, administrator, options.timeout, desk)
       await keepTranslations()
       return { draft: election, height, exchanges, ...weights }
     }
-    if (!(await isWanted(draft))) return undefined
+    if (!(await isWanted(custody, draft))) return undefined
     desk.progress(`drafting election ${draft.uuid}`)
     const signed = signDraft(connection, draft, administrator)
     const { height } = await sendAndWait(connection, draft.uuid, [signed], () => true, options.timeout)

@@ -90,7 +90,7 @@ export function exchangePreview(
   const span = (times: typeof first): string => durationText(times.closesAt - times.opensAt)
   return [
     '',
-    'Nobody learns who votes, because voters exchange their tickets for credentials before the election:',
+    'Voters exchange their tickets for credentials before the election, so registrars learn who votes only if the trustees help them:',
     `   until ${at(first.opensAt)}`,
     '      voters log in; then registrars publish and sign the roll of each exchange',
     `   ${at(first.opensAt)}, ${span(first)} long`,

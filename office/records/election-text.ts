@@ -1,10 +1,14 @@
 /** Describes one election as a quorum certified it, as text and as JSON, with the parties that it waits for. */
 import { toHex } from '../../base/index.ts'
 import { explainNumbers, PLAIN_ENGLISH } from '../../client/counting/index.ts'
+import { custodyLines, holderText } from '../../client/custody/index.ts'
 import type { CertifiedElection, CertifiedExchange, CertifiedGenesis } from '../../client/index.ts'
 import {
   ceremonyText,
   ceremonyView,
+  custodyOf,
+  hasPaperBallots,
+  keyHolder,
   missingNames,
   partText,
   recordFigures,
@@ -15,7 +19,7 @@ import {
 } from '../../client/index.ts'
 import { exchangeIn } from '../../election/any/index.ts'
 import { isNumbers } from '../../election/index.ts'
-import type { ElectionRecord } from '../../ledger/index.ts'
+import { allTrustees, type ElectionRecord, votersOnPaper } from '../../ledger/index.ts'
 import { answerLines, ruleText } from '../drafts/preview.ts'
 import { exchangesTable, exchangeText, exchangeView, standingView } from '../exchange/view.ts'
 import { localTime } from '../local-time.ts'
@@ -24,9 +28,13 @@ import { count, indent, isoTime, pairs, table, toIntegers } from '../text.ts'
 import { paperText, paperView } from './paper-text.ts'
 import { countsJson } from './votes-text.ts'
 
-export function turnout({ draft, voted, roll, ballots }: ElectionRecord): string {
+export function turnout(record: ElectionRecord): string {
+  const { draft, voted, roll, ballots } = record
+  const onPaper = votersOnPaper(record)
   if (exchangeIn(draft.questions) !== undefined)
     return `${voted} of ${count(roll?.voters ?? 0, 'ticket')} were exchanged, with ${count(ballots, 'ballot')}.`
+  if (onPaper > 0)
+    return `${voted + onPaper} of ${roll?.voters ?? 0} voters voted: ${onPaper} on paper, and ${voted} electronically, with ${ballots} ballots.`
   return `${voted} of ${roll?.voters ?? 0} voters voted, with ${ballots} ballots.`
 }
 
@@ -58,6 +66,7 @@ export function electionJson(
     ceremony: ceremonyView(read),
     trustees: trusteeViews(read),
     trusteeThreshold: draft.trusteeThreshold,
+    custody: custodyOf(read, genesis),
     registrars: registrars(draft.registrars),
     registrarThreshold: draft.registrarThreshold,
     rolls: record.rolls.map(({ hash, chunks, received, signers }) => {
@@ -93,6 +102,8 @@ export function electionText(
   const registrars = namesOf(genesis, 'registrar', draft.registrars).join(', ')
   // A ceremony that still runs appears in what the election waits for.
   const isMade = draft.trustees.length > 0 && ceremony.step === 'done'
+  const custody = custodyOf(read, genesis)
+  const { dangers, facts } = custodyLines(custody)
   const rows: readonly (readonly [string, string | undefined])[] = [
     ['uuid', draft.uuid],
     ['name', draft.name],
@@ -102,14 +113,18 @@ export function electionText(
     ['opens', localTime(draft.opensAt)],
     ['closes', localTime(draft.closesAt)],
     ['ceremony', isMade ? ceremonyText(read) : undefined],
-    ['key', `${thresholdText(read)} can decrypt together`],
+    ['key', `${thresholdText(read, genesis)} can decrypt ${custody.alone.length > 0 ? 'alone' : 'together'}`],
     ['registrars', `${registrars} (${draft.registrarThreshold} must sign)`],
     ['roll', roll ? `${roll.voters} voters, total weight ${roll.totalWeight}` : pendingRolls(record)],
     ['ballots', turnout(record)],
     ['paper', paperText(record)],
     ['certified', `at height ${height}, ${localTime(time)}`],
   ]
-  const trustees = trusteeViews(read).map(({ name }, i) => [name, roleText(read, i), partText(read, i)])
+  const trustees = allTrustees(draft).map((party, i) => [
+    holderText(keyHolder(party, genesis)),
+    roleText(read, i),
+    partText(read, i),
+  ])
   const winners = winnerLines(record)
   const questions = draft.questions.map((question, i) =>
     [
@@ -125,19 +140,21 @@ export function electionText(
       ? []
       : [
           '',
-          'Nobody learns who votes: these exchanges make the roll (psephos roll exchange).',
+          'These exchanges make the roll, so that registrars do not learn who votes unless the trustees help them (psephos roll exchange).',
           indent(exchangesTable(exchanges)),
         ]
-  return [pairs(known), ...before, '', indent(people), ...questions].join('\n')
+  return [pairs(known), ...before, '', indent(people), '', ...dangers, ...facts, ...questions].join('\n')
 }
 
 /** For each question, who wins by its counting method; nothing for votes that are added up. `election result` explains the count. */
 function winnerLines(record: ElectionRecord): readonly (readonly string[])[] {
-  const { questions, numbers } = recordFigures(record)
+  const figures = recordFigures(record)
+  const { questions, numbers } = figures
   return questions.map((question, i) => {
     if (!isNumbers(question)) return []
     const ballots = numbers?.[i]
-    const parts = ballots === undefined ? [] : explainNumbers(question, ballots, PLAIN_ENGLISH)
+    const parts =
+      ballots === undefined ? [] : explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaperBallots(figures))
     return parts.flatMap((part) => (part.kind === 'text' && part.isResult ? part.lines : []))
   })
 }

@@ -1,8 +1,15 @@
 /** Formats the records of an election as text and as JSON. */
 import { toBase64 } from '../../base/index.ts'
-import { type Act, actsForPeople, type BallotDays, type ElectionRecords } from '../../client/index.ts'
+import {
+  type Act,
+  actsForPeople,
+  type BallotDays,
+  custodyOf,
+  type ElectionRecords,
+} from '../../client/index.ts'
 import { clockTime, localTime, machineTimeZone } from '../local-time.ts'
 import { isoTime, pairs } from '../text.ts'
+import { custodyText } from './custody.ts'
 import { paperText, paperView } from './paper-text.ts'
 
 export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords): object {
@@ -30,7 +37,7 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords): o
   }
 }
 
-export function recordsText({ read, acts, blocks, days }: ElectionRecords, network: string): string {
+export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecords, network: string): string {
   const { record, height, time } = read
   const times = new Map(blocks.map((block) => [block.height, clockTime(block.time)]))
   const lines = actsForPeople(acts).flatMap((act) => {
@@ -50,6 +57,8 @@ export function recordsText({ read, acts, blocks, days }: ElectionRecords, netwo
     ...(days.length === 0
       ? []
       : ['Ballots by days (UTC):', '', pairs(days.map((row) => [daysText(row), `${row.ballots}`])), '']),
+    ...custodyText(custodyOf(read, genesis)),
+    '',
     'Keys that signed these transactions:',
     '',
     pairs([...people].map(([key, name]) => [key, name])),

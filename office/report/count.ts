@@ -7,13 +7,16 @@ import {
   PLAIN_ENGLISH,
   type TablePart,
 } from '../../client/counting/index.ts'
-import type { NumbersQuestion } from '../../election/any/index.ts'
+import { exchangeIn, type NumbersQuestion } from '../../election/any/index.ts'
 import { foreign, type Html, html } from './html.ts'
 
-/** Counts the ballots for a question, and explains the result. */
-export function countHtml(question: NumbersQuestion, ballots: Numbers, hasPaper: boolean): Html {
-  const apart = hasPaper ? html`<p>${PLAIN_ENGLISH.texts.onPaper}</p>` : undefined
-  return html`<h3>${foreign(question.question)}</h3>${partsHtml(explainNumbers(question, ballots, PLAIN_ENGLISH))}${apart}`
+/** Counts the ballots for a question, and explains the result. `hasPaper` is undefined if only an archive is known. */
+export function countHtml(question: NumbersQuestion, ballots: Numbers, hasPaper: boolean | undefined): Html {
+  const apart =
+    hasPaper === undefined && exchangeIn([question]) === undefined
+      ? html`<p>${PLAIN_ENGLISH.texts.paperUnknown}</p>`
+      : undefined
+  return html`<h3>${foreign(question.question)}</h3>${partsHtml(explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper))}${apart}`
 }
 
 /** Formats an explanation in any language. */

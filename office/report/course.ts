@@ -1,35 +1,41 @@
 /** The sections about the trustees and about all acts in order. */
+
+import { holderText } from '../../client/custody/index.ts'
 import type { Act, ElectionRecords } from '../../client/index.ts'
 import {
   actsForPeople,
+  custodyOf,
+  keyHolder,
   partText,
   roleText,
   type TrusteeRole,
-  thresholdText,
   trusteeViews,
 } from '../../client/index.ts'
+import { allTrustees } from '../../ledger/index.ts'
 import { clockTime, machineTimeZone } from '../local-time.ts'
 import { daysText, placeText } from '../records/records-text.ts'
+import { custodyHtml } from './custody.ts'
 import { grouped } from './figures.ts'
 import { foreign, type Html, html } from './html.ts'
 
-export function trusteesSection({ read }: ElectionRecords): Html {
+export function trusteesSection({ read, genesis }: ElectionRecords): Html {
   const isMade = read.ceremony.step === 'done'
-  const rows = trusteeViews(read).map(({ name, role }, place) => {
+  const names = allTrustees(read.record.draft).map((party) => holderText(keyHolder(party, genesis)))
+  const rows = trusteeViews(read).map(({ role }, place) => {
     const part = (isMade ? ROLES[role] : undefined) ?? roleText(read, place)
-    return html`<tr><th scope="row">${foreign(name)}</th><td>${part}</td><td>${partText(read, place)}</td></tr>`
+    return html`<tr><th scope="row">${foreign(names[place] ?? '')}</th><td>${part}</td><td>${partText(read, place)}</td></tr>`
   })
-  const story = html`Ballots are encrypted under a key whose secret part was never in one place: these trustees made it together, each holds a share, and it
-    takes ${foreign(thresholdText(read))} to decrypt. ${read.record.mixing === undefined ? SUM : MIXED}`
+  const story = read.record.mixing === undefined ? SUM : MIXED
   return html`<p>${isMade ? story : 'The election has no key: its trustees have not completed it.'}</p>
+    ${custodyHtml(custodyOf(read, genesis))}
     <table class="people"><caption>Trustees</caption>
     <thead><tr><th scope="col">Trustee</th><th scope="col">Part in the key</th><th scope="col">Part in the count</th></tr></thead>
     <tbody>${rows}</tbody></table>`
 }
 
-const SUM = 'What is decrypted is the sum of all ballots, never a single one.'
+const SUM = 'Ballots are encrypted. By the rules, the trustees decrypt only the sum of all ballots.'
 const MIXED =
-  'Each ballot was decrypted, because rankings and grades cannot be added up. Before that, the trustees shuffled the ballots in secret, so nobody can tell whose they are.'
+  'Ballots are encrypted. Rankings and grades cannot be added up, so the trustees shuffle the ballots in secret, and then decrypt each one. The public record does not say whose they are.'
 
 const ROLES: Readonly<Partial<Record<TrusteeRole, string>>> = {
   mandatory: 'has its own key, and is always needed',

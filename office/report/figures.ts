@@ -1,9 +1,11 @@
 /** The figures of a report: questions, number of voters, turnout and result. They come from the network's record or from an archive. */
 import {
+  allVoters,
   allVotes,
   claimedResult,
   type ElectionRecords,
   type Figures,
+  hasPaperBallots,
   type PaperFigures,
   recordFigures,
   splitVotes,
@@ -55,7 +57,7 @@ export function figuresOf({ chain, board }: ReportContent): Figures {
  * Formats a table for each question, with the votes if there is a result. With paper votes, it also has these and the sum. Rankings and grades are counted, and
  * explained.
  */
-export function questionSection(figures: Figures): Html {
+export function questionSection(figures: Figures, isArchiveOnly = false): Html {
   const { questions, result, numbers, roll, paper } = figures
   const totals = result && paper?.totals
   const [sums, whole] = [allVotes(figures), wholeOf(figures)]
@@ -71,7 +73,7 @@ export function questionSection(figures: Figures): Html {
   )
   const tables = questions.map((question, i) => {
     if (isNumbers(question) && numbers !== undefined)
-      return countHtml(question, numbers[i] ?? [], paper !== undefined)
+      return countHtml(question, numbers[i] ?? [], isArchiveOnly ? undefined : hasPaperBallots(figures))
     const rows = labelsOf(question).map((label, k) => {
       const sum = sums?.[i]?.[k]
       if (sum === undefined) return html`<tr><th scope="row">${label}</th></tr>`
@@ -90,7 +92,9 @@ export function questionSection(figures: Figures): Html {
     : ''
   const note = totals
     ? `Shares are of all electronic ballots that count and all paper ballots${several}. People counted the paper ballots; the checks of the electronic votes do not cover them.`
-    : `Shares are of all who voted${several}.`
+    : hasPaperBallots(figures)
+      ? `Shares are of all who voted electronically${several}. The votes on paper are missing, because the registrars have not agreed on their totals.`
+      : `Shares are of all who voted${isArchiveOnly ? ' electronically' : ''}${several}.`
   const hasShares = sums !== undefined && !questions.every(isNumbers)
   return html`${tables}${hasShares ? html`<p class="note">${note}</p>` : undefined}`
 }
@@ -107,14 +111,17 @@ function labelsOf(question: AnyQuestion): readonly Html[] {
   return names.map((name, k) => (question.blank && k === 0 ? html`${name}` : foreign(name)))
 }
 
-export function turnoutSection({ roll, ballots, voted, votedWeight, paper }: Figures): Html {
+export function turnoutSection(figures: Figures, isArchiveOnly = false): Html {
+  const { roll, ballots, voted, votedWeight, paper } = figures
+  const withShare = (voters: number): string =>
+    `${grouped(voters)}${roll === undefined ? '' : ` (${percent(BigInt(voters), BigInt(roll.voters))})`}`
   const leftOut = paper?.leftOut ?? 0
   const rows = [
     ...(roll === undefined ? [] : [pair('Voters on the roll', grouped(roll.voters))]),
-    pair(
-      paper === undefined ? 'Voters who voted' : 'Voters who voted electronically',
-      `${grouped(voted)}${roll === undefined ? '' : ` (${percent(BigInt(voted), BigInt(roll.voters))})`}`,
-    ),
+    isArchiveOnly ? undefined : pair('Voters who voted', withShare(allVoters(figures))),
+    paper === undefined && !isArchiveOnly
+      ? undefined
+      : pair('Voters who voted electronically', withShare(voted)),
     pair('Ballots cast', grouped(ballots)),
     pair('Ballots replaced by a later one of the same voter', grouped(ballots - leftOut - voted)),
     ...(paper === undefined ? [] : paperRows(paper)),

@@ -20,8 +20,8 @@ export function reportPage(content: ReportContent): string {
   const figures = figuresOf(content)
   const isReadable = figures.uuid !== ''
   const sections: readonly (readonly [string, Html | undefined])[] = [
-    [questionTitle(content, figures), isReadable ? questionSection(figures) : undefined],
-    ['Turnout', isReadable ? turnoutSection(figures) : undefined],
+    [questionTitle(content, figures), isReadable ? questionSection(figures, chain === undefined) : undefined],
+    ['Turnout', isReadable ? turnoutSection(figures, chain === undefined) : undefined],
     ['Verification', board && checksSection(board.audit)],
     ['Rules of the election', isReadable ? rulesSection(content, figures) : undefined],
     ['Who held the key', chain && trusteesSection(chain.records)],

@@ -1,7 +1,8 @@
 /** The report of a poll over several electorates: the sum first, then each electorate. Like the report in `page.ts`, it is one file for the archives. */
 import { assert } from '../../base/index.ts'
-import { addFigures, type Figures } from '../../client/index.ts'
+import { addFigures, custodyOf, type Figures } from '../../client/index.ts'
 import { outcomeText } from './checks.ts'
+import { custodyHtml } from './custody.ts'
 import type { ReportContent } from './figures.ts'
 import { figuresOf, pair, questionSection, turnoutSection } from './figures.ts'
 import { foreign, type Html, html, listed } from './html.ts'
@@ -58,6 +59,7 @@ function electorateSection({ chain, board, problem }: ReportContent, figures: Fi
   const hash = board?.facts.hash
   return html`<p><strong>${chain && standingText(chain.records.read.record)}</strong> ${problem === undefined ? board && outcomeText(board.audit) : html`<strong>This record is NOT SOUND: ${problem}.</strong>`}</p>
     ${figures.result && questionSection(figures)}${turnoutSection(figures)}
+    ${chain && custodyHtml(custodyOf(chain.records.read, chain.records.genesis))}
     <table class="pairs hashes"><tbody>${pair('Identifier', html`<code>${figures.uuid}</code>`)}
     ${hash && pair('Public record (.bel file)', html`<code>${hash}</code>`)}</tbody></table>`
 }

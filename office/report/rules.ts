@@ -1,5 +1,5 @@
 /** The rules that were fixed before the first ballot, who fixed them, and the state of the election. */
-import { type Figures, thresholdText } from '../../client/index.ts'
+import { type Figures, lacksPaperVotes, recordFigures, thresholdText } from '../../client/index.ts'
 import type { TrusteeKind } from '../../election/index.ts'
 import type { ElectionRecord, Office } from '../../ledger/index.ts'
 import { localTime } from '../local-time.ts'
@@ -25,7 +25,7 @@ function chainRows({ records, trust }: NonNullable<ReportContent['chain']>): rea
     pair('Registrars, who keep the roll', named('registrar', draft.registrars)),
     pair('Registrars who must sign it', `${draft.registrarThreshold} of ${draft.registrars.length}`),
     roll && pair('Registrars who signed it', named('registrar', roll.signers)),
-    pair('Trustees needed to decrypt', foreign(thresholdText(read))),
+    pair('Trustees needed to decrypt', foreign(thresholdText(read, genesis))),
     pair('Institutions that keep the record', listed(validators.map(({ name }) => name))),
     pair('Certified by a quorum of them', `at height ${read.height}, ${localTime(read.time)}`),
   ]
@@ -35,8 +35,8 @@ function archiveRows(facts: Partial<NonNullable<ReportContent['board']>['facts']
   const { election, trustees } = facts
   const { administrator, credentialAuthority } = election ?? {}
   return [
-    administrator && pair('Administrator', foreign(administrator)),
-    credentialAuthority && pair('Credential authority', foreign(credentialAuthority)),
+    administrator && pair('Administrator (an unconfirmed name)', foreign(administrator)),
+    credentialAuthority && pair('Credential authority (an unconfirmed name)', foreign(credentialAuthority)),
     trustees && pair('Trustees who must decrypt', trustees.map(kindText).join('; and ')),
   ]
 }
@@ -53,14 +53,17 @@ export function placeAndTime({ records, trust }: NonNullable<ReportContent['chai
 }
 
 /** Describes the state of an election in one sentence. */
-export function standingText({ phase, reason, draft }: ElectionRecord): string {
+export function standingText(record: ElectionRecord): string {
+  const { phase, reason, draft } = record
   const texts: Readonly<Record<ElectionRecord['phase'], string>> = {
     draft: 'The election is being prepared.',
     frozen: `The voting begins on ${localTime(draft.opensAt)}.`,
     open: `The voting goes on until ${localTime(draft.closesAt)}; there is no result before then.`,
     sorting: 'The voting is over; the ballots of voters who voted on paper are being taken out.',
     decrypting: 'The voting is over; the trustees have yet to decrypt the votes.',
-    tallied: 'The election is over, and its result is final.',
+    tallied: lacksPaperVotes(recordFigures(record))
+      ? 'The election is over, but this result lacks votes on paper.'
+      : 'The election is over, and its result is final.',
     abandoned: `The election was abandoned: ${reason ?? 'no reason is given'}.`,
   }
   return texts[phase]

@@ -1,5 +1,6 @@
 /** Rolls: registrars check the public credentials of an election, publish them on the chain, and co-sign them. */
 import { equalBytes, toHex } from '../../base/index.ts'
+import { type Custody, custodyOf } from '../../client/index.ts'
 import { exchangeIn } from '../../election/any/index.ts'
 import { parsePublicCredentials, payloadHash, type RollEntry } from '../../election/index.ts'
 import {
@@ -19,6 +20,7 @@ import { ROLL_BYTES_MAX } from '../limits.ts'
 import { namesOf } from '../names.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../network.ts'
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
+import { showBeforeSigning } from '../records/custody.ts'
 import { lookUntil, send } from '../transact.ts'
 import { fingerprintOf, fixRegisters, mayFixRegister } from './fixed-registers.ts'
 import { type Comparison, compareWithList, type ListOptions } from './roll-list.ts'
@@ -139,7 +141,7 @@ export async function signRollFile(
   })
 }
 
-/** Compares a roll with the exchanges of its election before a registrar signs it. Returns whether it did. */
+/** Before a registrar signs a roll, shows who can decrypt, and compares it with the exchanges. Returns whether it did. */
 async function requireRight(
   { client }: Connection,
   uuid: string,
@@ -147,6 +149,7 @@ async function requireRight(
   options: SigningOptions,
   desk: Desk,
 ): Promise<boolean> {
+  await showBeforeSigning(orFail(await client.custody(uuid)), desk)
   if (options.despiteExchange === true) {
     desk.warn('this roll is not compared with the exchanges of the election, as you asked')
     return false
@@ -273,6 +276,8 @@ export interface CheckedRoll extends Comparison {
   readonly weights: WeightReport
   /** Whether it was compared with the exchanges of the election, and follows from them. */
   readonly isExchanged?: boolean
+  /** Who can decrypt the election. */
+  readonly custody?: Custody
   readonly standing?: {
     readonly isPublished: boolean
     readonly accepted: boolean
@@ -291,7 +296,8 @@ export async function checkRoll(file: string, options: RollCheckOptions, desk: D
     compareWithList({ ...roll, file }, record, options, desk)
   if (uuid === undefined) return { roll, weights, ...(await compare()) }
   return withNetwork(options, desk, async ({ client }) => {
-    const { record } = orFail(await client.election(uuid))
+    const read = orFail(await client.election(uuid))
+    const { record } = read
     const genesis = orFail(await client.genesis())
     const standing = standingOf(record, roll)
     if (record.roll !== undefined && standing?.accepted !== true)
@@ -306,6 +312,6 @@ export async function checkRoll(file: string, options: RollCheckOptions, desk: D
     const signers = namesOf(genesis, 'registrar', standing?.signers ?? [])
     const { registrarThreshold } = record.draft
     const stands = { isPublished, accepted, signers, registrarThreshold }
-    return { roll, weights, ...comparison, isExchanged, standing: stands }
+    return { roll, weights, ...comparison, isExchanged, custody: custodyOf(read, genesis), standing: stands }
   })
 }

@@ -1,8 +1,12 @@
 /** How one election stands: its phase, what is awaited and from whom, turnout, questions, dates, and who holds which office. */
 import { equalBytes } from '../../base/index.ts'
+import { custodyLines, holderText } from '../../client/custody/index.ts'
 import {
   type CertifiedElection,
   type CertifiedGenesis,
+  custodyOf,
+  keyHolder,
+  lacksPaperVotes,
   readDescription,
   recordFigures,
   trusteeViews,
@@ -38,7 +42,8 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
   const figures = recordFigures(read.record)
   const description = readDescription(draft.description).text
   const exchange = exchangeIn(draft.questions)
-  const standing = isMixing ? texts.mixing : texts.standing[phase]
+  const isPartial = phase === 'tallied' && lacksPaperVotes(figures)
+  const standing = isMixing ? texts.mixing : isPartial ? texts.withoutPaper : texts.standing[phase]
   return {
     title: draft.name,
     body: [
@@ -71,7 +76,7 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
             : [[texts.exchange, `${format.time(draft.opensAt)} – ${format.time(draft.closesAt)}`]],
         ),
       ),
-      section(texts.key, ...keyHolders(words, read)),
+      section(texts.key, ...keyHolders(words, view)),
       section(texts.committee, ...committee(words, read, genesis)),
       element('p', { class: 'quiet' }, texts.certified(format.number(read.height), format.time(read.time))),
       ways(words, draft.uuid),
@@ -110,11 +115,11 @@ function times(rows: readonly (readonly [name: string, time: string])[]): HTMLEl
 }
 
 /** The steps that the election waits for, and who must do them. */
-function awaitedOf({ texts, format }: Words, { read, genesis }: ElectionView): readonly Child[] {
+function awaitedOf({ texts, format, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
   const { record, ceremony } = read
   const { draft, phase, roll, paper } = record
   const names = (places: readonly number[]): readonly string[] =>
-    places.map((place) => allTrustees(draft)[place]?.name ?? '')
+    places.map((place) => holderText(keyHolder(allTrustees(draft)[place]!, genesis), custody))
   const lines: string[] = []
   if (phase === 'draft') {
     const places = awaitedPlaces(ceremony)
@@ -158,26 +163,24 @@ export function questionsSection(words: Words, questions: readonly AnyQuestion[]
   return section(texts.questions, ...parts)
 }
 
-function keyHolders({ texts, format }: Words, read: CertifiedElection): readonly Child[] {
-  const { draft, phase, mixing } = read.record
-  const { mandatoryTrustees, trustees, trusteeThreshold } = draft
-  const [needed, all] = [format.number(trusteeThreshold), format.number(trustees.length)]
-  const isAlone = mandatoryTrustees.length === 0
+function keyHolders({ texts, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
+  const { draft, phase } = read.record
   const isCounting = phase === 'decrypting' || phase === 'tallied'
-  const rows = trusteeViews(read).map(({ name, role, awaited, hasDecrypted, hasShuffled }) => {
+  const names = allTrustees(draft).map((party) => holderText(keyHolder(party, genesis), custody))
+  const rows = trusteeViews(read).map(({ role, awaited, hasDecrypted, hasShuffled }, place) => {
     const now = [
       ...(hasShuffled ? [texts.hasShuffled] : []),
       ...(hasDecrypted ? [texts.hasDecrypted] : isCounting && awaited ? [texts.isAwaited] : []),
     ]
     const done = now.map((what) => element('div', {}, element('strong', {}, what)))
-    return [foreign(name), element('div', {}, texts.parts[role], ...done)]
+    return [names[place], element('div', {}, texts.parts[role], ...done)]
   })
+  const { dangers, facts } = custodyLines(custodyOf(read, genesis), custody)
   return [
-    exchangeIn(read.record.draft.questions) === undefined &&
-      element('p', {}, mixing === undefined ? texts.keyStory : texts.keyStoryMixed),
-    !isAlone && element('p', {}, texts.keyMandatory(format.any(mandatoryTrustees.map(({ name }) => name)))),
-    trustees.length > 0 &&
-      element('p', {}, isAlone ? texts.keyThreshold(needed, all) : texts.keyMembers(needed, all)),
+    exchangeIn(draft.questions) === undefined &&
+      element('p', {}, draft.questions.some(isNumbers) ? texts.keyStoryMixed : texts.keyStory),
+    ...dangers.map((line) => element('p', { class: 'panel' }, element('strong', {}, line))),
+    ...facts.map((line) => element('p', {}, line)),
     table([texts.trustee, texts.part], rows),
   ]
 }

@@ -2,7 +2,10 @@
  * The observers' pages: starts here. The part of the address after `#` names what is shown: nothing for the list, the id of an election or a poll, `ID/records`
  * for its acts, `ID/recount` for its recount, and `recount` for that of a file, which works without the network.
  */
+
+import { CUSTODY_TEXTS } from '../../client/custody/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
+import { CUSTODY_OTHERS, custodyWords } from '../parts/custody/languages.ts'
 import { button, element } from '../parts/element.ts'
 import { createFrame, type Screen } from '../parts/frame.ts'
 import { connectEarly, loadSite } from '../parts/opening.ts'
@@ -22,9 +25,15 @@ const [site, translation] = await Promise.all([
   openTranslation<Texts>(TEXTS, OTHERS),
 ])
 if (site !== undefined) connectEarly(site)
+const custodyTexts = await translation.add(CUSTODY_TEXTS, CUSTODY_OTHERS)
 const words = (): Words => {
   const language = translation.language()
-  return { language, texts: translation.texts(), format: createFormat(language) }
+  return {
+    language,
+    texts: translation.texts(),
+    format: createFormat(language),
+    custody: custodyWords(language, custodyTexts()),
+  }
 }
 const frame = createFrame(site ?? {}, translation.language, translation.choose)
 

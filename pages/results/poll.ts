@@ -1,5 +1,12 @@
 /** A poll over several electorates: the sum of their results, and how each of them stands. */
-import { type CertifiedPoll, isPaperMissing, pollFigures, readDescription } from '../../client/index.ts'
+import {
+  allVoters,
+  type CertifiedPoll,
+  isPaperMissing,
+  pollFigures,
+  readDescription,
+  recordFigures,
+} from '../../client/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { questionsSection } from './election.ts'
@@ -14,12 +21,14 @@ export function pollScreen(words: Words, poll: CertifiedPoll): Screen {
   const sum = pollFigures(poll)
   const missing = electorates.filter((one) => one.result === undefined || isPaperMissing(one))
   const rows = electorates.map(({ name, read }) => {
-    const { draft, phase, roll, voted, board } = read.record
+    const { draft, phase, roll, board } = read.record
     const isKnown = roll !== undefined && board !== undefined
     return [
       element('a', { href: `#${draft.uuid}` }, foreign(name)),
       texts.phases[phase],
-      isKnown ? texts.numberOf(format.number(voted), format.number(roll.voters)) : '',
+      isKnown
+        ? texts.numberOf(format.number(allVoters(recordFigures(read.record))), format.number(roll.voters))
+        : '',
     ]
   })
   return {

@@ -1,11 +1,13 @@
 /** Who did what in an election, and when. Ballots are only counted, by days of which quiet ones are merged. */
-import { type Act, actsForPeople, type ElectionRecords } from '../../client/index.ts'
+
+import { holderText } from '../../client/custody/index.ts'
+import { type Act, actsForPeople, custodyOf, type ElectionRecords } from '../../client/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { section, table, type Words, ways } from './words.ts'
 
 /** Draws the acts of an election. */
-export function recordsScreen(words: Words, { read, acts, blocks, days }: ElectionRecords): Screen {
+export function recordsScreen(words: Words, { read, genesis, acts, blocks, days }: ElectionRecords): Screen {
   const { texts, format } = words
   const { records } = texts
   const { uuid, name } = read.record.draft
@@ -22,10 +24,21 @@ export function recordsScreen(words: Words, { read, acts, blocks, days }: Electi
     element('span', {}, format.number(height), ' ', element('code', {}, blockId.slice(0, 16))),
     foreign(format.all(signers)),
   ])
+  // Acts have the names that the draft gives its trustees.
+  const custody = custodyOf(read, genesis)
+  const outside = [...custody.mandatory, ...custody.members].filter(({ standing }) => standing === 'outside')
   return {
     title: records.titleOf(name),
     body: [
       element('p', {}, records.story),
+      outside.length > 0 &&
+        element(
+          'p',
+          { class: 'panel' },
+          words.custody.texts.someOutside,
+          ' ',
+          format.all(outside.map((one) => holderText(one, words.custody))),
+        ),
       element('ol', { class: 'rows' }, ...items),
       days.length > 0 &&
         section(

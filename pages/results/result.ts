@@ -1,5 +1,5 @@
 /** Tables of votes, with bars as decoration, and the turnout: for an election, and for the sum of a poll. */
-import { allVotes, type Figures, wholeOf } from '../../client/index.ts'
+import { allVoters, allVotes, type Figures, hasPaperBallots, wholeOf } from '../../client/index.ts'
 import {
   type AnyQuestion,
   type Counts,
@@ -28,7 +28,7 @@ export function resultTables(words: Words, figures: Figures): readonly HTMLEleme
         ]
   return questions.flatMap((question, i) =>
     isNumbers(question)
-      ? [countPlace(words, question, numbers[i] ?? [], paper !== undefined)]
+      ? [countPlace(words, question, numbers[i] ?? [], hasPaperBallots(figures))]
       : voteTables(words, [question], columnsOf(columns, i), wholeOf(figures)),
   )
 }
@@ -110,11 +110,9 @@ function labelsOf(question: AnyQuestion, blank: string): readonly (readonly [nam
 export function shareNote({ texts }: Words, figures: Figures): HTMLElement | undefined {
   if (wholeOf(figures) === undefined || figures.questions.every(isNumbers)) return undefined
   const isSeveral = figures.questions.some(isForSeveral)
-  return element(
-    'p',
-    {},
-    element('span', { class: 'quiet' }, isSeveral ? texts.sharesOfSeveral : texts.shares),
-  )
+  const ofAll = isSeveral ? texts.sharesOfSeveral : texts.shares
+  const isPartial = hasPaperBallots(figures) && figures.paper?.totals === undefined
+  return element('p', {}, element('span', { class: 'quiet' }, isPartial ? texts.sharesOfElectronic : ofAll))
 }
 
 function bar(part: bigint, whole: bigint): HTMLElement {
@@ -127,20 +125,21 @@ function bar(part: bigint, whole: bigint): HTMLElement {
 /** The turnout as a table. `isOpened`: whether anybody could vote yet. Undefined as long as the list of voters is not accepted. */
 export function turnoutTable(
   { texts, format }: Words,
-  { roll, voted, ballots, paper }: Figures,
+  figures: Figures,
   isOpened: boolean,
 ): HTMLElement | undefined {
+  const { roll, voted, ballots, paper } = figures
   if (roll === undefined) return undefined
+  const withShare = (voters: number): string =>
+    voters === 0
+      ? texts.nobody
+      : texts.numberAndShare(format.number(voters), format.share(voters, roll.voters))
   const struck = paper?.struck ?? 0
   const rows: (readonly [string, Child])[] = [[texts.voters, format.number(roll.voters)]]
   if (isOpened)
     rows.push(
-      [
-        struck > 0 ? texts.votedElectronically : texts.voted,
-        voted === 0
-          ? texts.nobody
-          : texts.numberAndShare(format.number(voted), format.share(voted, roll.voters)),
-      ],
+      [texts.voted, withShare(allVoters(figures))],
+      [texts.votedElectronically, struck > 0 && withShare(voted)],
       [texts.votedOnPaper, struck > 0 && format.number(struck)],
       [texts.paperBallots, paper?.totals !== undefined && format.number(paper.totals.ballots)],
       [texts.ballots, ballots > voted && format.number(ballots)],

@@ -1,4 +1,5 @@
 /** What every screen needs to write in the language of the page, and small parts that several screens have. */
+import type { CustodyWords } from '../../client/custody/index.ts'
 import { type Child, element } from '../parts/element.ts'
 import type { Language } from '../parts/languages.ts'
 import type { Format } from './format.ts'
@@ -9,6 +10,8 @@ export interface Words {
   readonly language: Language
   readonly texts: Texts
   readonly format: Format
+  /** Says who can decrypt. */
+  readonly custody: CustodyWords
 }
 
 /** A part of a page under a heading. It is left out if it has no content. */

@@ -27,6 +27,8 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
   return {
     election,
     find,
+    // A trial has one voting code.
+    ownerOf: () => 'trial',
     methodOf: (question: TrialQuestion) => question.method,
     elections: async () => file().elections.map(({ uuid, name }) => ({ uuid, name, phase: 'open' })),
     ballotOf: async ({ election: uuid, credential }) => {

@@ -5,8 +5,8 @@
 import type { CastProgress, PreparedBallot, PsephosErrorCode } from '../../client/pages.ts'
 import { codeOf } from '../parts/problem.ts'
 import { NO_CHOICE, numbersOf } from './choices.ts'
-import type { Arrival } from './receipts.ts'
-import { type Casting, electionOf, emptyMemory, type Visit } from './visit.ts'
+import type { Arrival, OwnBallot } from './receipts.ts'
+import { type Casting, electionOf, emptyMemory, type Memory, type Visit } from './visit.ts'
 
 /** How long the page stays silent while it waits. */
 const NEWS_EVERY_MS = 10_000
@@ -31,34 +31,43 @@ export function prepared(visit: Visit): Promise<PreparedBallot> {
   return memory.prepared
 }
 
+/** Whose ballot is on its way. The next voter can open a link before it arrives. */
+interface Caster extends Pick<OwnBallot, 'election' | 'owner'> {
+  readonly memory: Memory
+}
+
 /** Casts the ballot that is on the check screen, or continues after an attempt without an answer. */
 export async function castNow(visit: Visit): Promise<void> {
   const { memory } = visit
   if (memory.casting?.kind === 'under-way') return
-  const { uuid } = electionOf(visit)
+  const caster: Caster = { election: electionOf(visit).uuid, owner: visit.owner, memory }
   memory.casting = { kind: 'under-way', step: 'encrypting' }
   if (visit.step.name === 'casting') visit.replace({ name: 'casting' })
   else visit.go({ name: 'casting' })
-  const timer = setInterval(() => tell(visit, navigator.onLine ? 'waiting' : 'offline'), NEWS_EVERY_MS)
+  const timer = setInterval(
+    () => tell(visit, caster, navigator.onLine ? 'waiting' : 'offline'),
+    NEWS_EVERY_MS,
+  )
   const onProgress = (progress: CastProgress): void => {
     if (progress.step === 'sent') {
       memory.sent = progress.tracker
-      visit.ownBallots.keep({ ...visit.ownBallots.of(uuid), election: uuid, sent: progress.tracker })
+      keepSent(visit, caster, progress.tracker)
     }
     const step = STEPS[progress.step]
-    if (step !== undefined) tell(visit, step)
+    if (step !== undefined) tell(visit, caster, step)
   }
   try {
     // Without a connection, the check screen could not prepare the ballot.
-    const ballot = await prepared(visit).catch(() => {
+    const ballot = await prepared(visit).catch((error: unknown) => {
       memory.prepared = undefined
+      if (visit.memory !== memory) throw error
       return prepared(visit)
     })
     const { tracker, receipt } = await ballot.cast(undefined, { onProgress })
     const { time } = (await visit.voter()).verify(receipt)
-    arrived(visit, { tracker, receipt, time })
+    arrived(visit, caster, { tracker, receipt, time })
   } catch (error) {
-    await failed(visit, error)
+    await failed(visit, caster, error)
   } finally {
     clearInterval(timer)
   }
@@ -73,35 +82,41 @@ const STEPS: Readonly<Partial<Record<CastProgress['step'], CastingStep>>> = {
 type CastingStep = Extract<Casting, { readonly kind: 'under-way' }>['step']
 
 /** Says how far the ballot has come, on the screen and for those who listen. */
-function tell(visit: Visit, step: CastingStep): void {
-  visit.memory.casting = { kind: 'under-way', step }
+function tell(visit: Visit, { memory }: Caster, step: CastingStep): void {
+  if (visit.memory !== memory) return
+  memory.casting = { kind: 'under-way', step }
   const text = visit.texts().steps[step]
   const line = document.getElementById('progress')
   if (line !== null) line.textContent = text
   visit.frame.say(text)
 }
 
+function keepSent({ ownBallots }: Visit, { election, owner }: Caster, sent: string | undefined): void {
+  ownBallots.keep({ ...ownBallots.of(election, owner), election, owner, sent })
+}
+
 /** Keeps the receipt, and forgets the code and the choices. */
-function arrived(visit: Visit, arrival: Arrival): void {
-  visit.ownBallots.keep({ election: electionOf(visit).uuid, arrived: arrival })
+function arrived(visit: Visit, { election, owner, memory }: Caster, arrival: Arrival): void {
+  visit.ownBallots.keep({ election, owner, arrived: arrival })
+  if (visit.memory !== memory && visit.owner !== owner) return
   visit.memory = emptyMemory()
   visit.replace({ name: 'done' })
 }
 
-async function failed(visit: Visit, error: unknown): Promise<void> {
-  const { memory } = visit
-  const { uuid } = electionOf(visit)
+async function failed(visit: Visit, caster: Caster, error: unknown): Promise<void> {
+  const { election, memory } = caster
   const tracker = memory.sent
   const isRefused = tracker === undefined || REFUSALS.has(codeOf(error))
   if (isRefused && tracker !== undefined) {
     // An earlier attempt may have succeeded.
     const found = await visit
       .voter()
-      .then((voter) => voter.find({ election: uuid, tracker }))
+      .then((voter) => voter.find({ election, tracker }))
       .catch(() => undefined)
-    if (found?.counts) return arrived(visit, { tracker, time: found.time })
-    visit.ownBallots.keep({ ...visit.ownBallots.of(uuid), election: uuid, sent: undefined })
+    if (found?.counts) return arrived(visit, caster, { tracker, time: found.time })
+    keepSent(visit, caster, undefined)
   }
+  if (visit.memory !== memory) return
   memory.casting = { kind: isRefused ? 'refused' : 'unknown', error }
   visit.replace({ name: 'casting' })
 }

@@ -1,6 +1,7 @@
 /**
- * The way through the page: which screen comes when, and the browser's history. The history holds the names of screens and the id of the election, never a choice or a
- * code. A screen whose choices are gone, as after a reload, is replaced by the first one that is possible.
+ * The way through the page: which screen comes when, and the browser's history. The page adds to it the names of
+ * screens, the id of the election and a hash of the voting code, never a choice or the code. A screen whose choices are
+ * gone, as after a reload, is replaced by the first one that is possible.
  */
 import type { Election } from '../../client/pages.ts'
 import type { Screen } from '../parts/frame.ts'
@@ -8,6 +9,7 @@ import { laterPart } from '../parts/opening.ts'
 import { codeOf } from '../parts/problem.ts'
 import { castNow } from './casting.ts'
 import { excessOf, NO_CHOICE } from './choices.ts'
+import { UNKNOWN_OWNER } from './receipts.ts'
 import { castingScreen, lookingScreen } from './screens/casting.ts'
 import { checkScreen } from './screens/check.ts'
 import { codeScreen, standingScreen } from './screens/code.ts'
@@ -15,12 +17,13 @@ import { doneScreen } from './screens/done.ts'
 import { questionScreen } from './screens/question.ts'
 import { receiptScreen } from './screens/receipt.ts'
 import { failureScreen, listScreen, openingScreen, startScreen } from './screens/start.ts'
-import { emptyMemory, type Step, type Visit, type VotersClient, type Wanted } from './visit.ts'
+import { emptyMemory, ownBallot, type Step, type Visit, type VotersClient, type Wanted } from './visit.ts'
 
 /** What the history remembers of a screen. */
 interface Entry {
   readonly step: Step
   readonly election?: string | undefined
+  readonly owner?: string | undefined
 }
 
 /** What a visit needs from the page. */
@@ -42,7 +45,7 @@ const BEFORE_CASTING: ReadonlySet<Step['name']> = new Set(['question', 'check', 
 /** Creates a visit, and follows the browser's Back and Forward buttons. */
 export function createVisit(surroundings: Surroundings): Visit {
   const { frame } = surroundings
-  const entryOf = (step: Step): Entry => ({ step, election: visit.election?.uuid })
+  const entryOf = (step: Step): Entry => ({ step, election: visit.election?.uuid, owner: visit.owner })
   const show = (wanted: Step): void => {
     const step = possible(visit, wanted)
     visit.step = step
@@ -65,7 +68,9 @@ export function createVisit(surroundings: Surroundings): Visit {
     },
     begin: (election) => begin(visit, election),
     restore: async () => {
-      const { step = START, election } = (history.state ?? {}) as Partial<Entry>
+      const { step = START, election, owner } = (history.state ?? {}) as Partial<Entry>
+      // Only after a reload: Back must not lead to the receipt of the voter before.
+      if (!visit.isBegun) visit.owner ??= owner
       if (election === visit.election?.uuid && visit.isBegun) show(step)
       else await begin(visit, election, step)
     },
@@ -98,9 +103,12 @@ async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise
   try {
     const voter = await visit.voter()
     const named = typeof wanted === 'function' ? await wanted() : wanted
+    if (visit.memory.isFromLink) visit.owner = voter.ownerOf(visit.memory.typed)
+    else if (typeof wanted === 'function') visit.owner = undefined
     const uuid = named ?? (await onlyElection(visit, voter))
     const election = uuid === undefined ? undefined : await readElection(visit, voter, uuid)
-    const hasArrived = uuid !== undefined && (await findSent(visit, voter, uuid))
+    const hasArrived =
+      uuid !== undefined && (await findSent(visit, voter, uuid)) && hasOwnArrived(visit, uuid)
     const exchange = election?.uuid === uuid ? undefined : uuid
     const enrolment = election && (await visit.enrolments?.open(election, exchange))
     if (visit.step !== opening) return
@@ -152,8 +160,9 @@ async function onlyElection(visit: Visit, voter: VotersClient): Promise<string |
 /** If the page was closed while a ballot was on its way, sends it again if the device still keeps it, and looks for some seconds whether it arrives. */
 async function findSent(visit: Visit, voter: VotersClient, election: string): Promise<boolean> {
   const { ownBallots } = visit
-  const own = ownBallots.of(election)
+  const own = ownBallots.of(election, visit.owner) ?? ownBallots.of(election, UNKNOWN_OWNER)
   if (own?.sent === undefined) return false
+  const { owner } = own
   visit.frame.show(() => lookingScreen(visit))
   const resumed = await voter
     .resume({ election, tracker: own.sent, timeoutMs: RESUME_MS })
@@ -161,25 +170,32 @@ async function findSent(visit: Visit, voter: VotersClient, election: string): Pr
   if (resumed !== undefined) {
     const { tracker, receipt } = resumed
     const { counts, time } = voter.verify(receipt)
-    ownBallots.keep(counts ? { election, arrived: { tracker, receipt, time } } : { ...own, sent: undefined })
+    ownBallots.keep(
+      counts ? { election, owner, arrived: { tracker, receipt, time } } : { ...own, sent: undefined },
+    )
     return counts
   }
   for (let looks = 0; looks < LOOKS_MAX; looks++) {
     if (looks > 0) await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS))
     const { isOnBoard, counts, time, tracker } = await voter.find({ election, tracker: own.sent })
     if (!isOnBoard) continue
-    ownBallots.keep(counts ? { election, arrived: { tracker, time } } : { ...own, sent: undefined })
+    ownBallots.keep(counts ? { election, owner, arrived: { tracker, time } } : { ...own, sent: undefined })
     return counts
   }
   return false
 }
 
+/** Whether a ballot of the voter who is using the page has arrived. */
+function hasOwnArrived({ ownBallots, owner }: Visit, election: string): boolean {
+  return owner !== undefined && ownBallots.of(election, owner)?.arrived !== undefined
+}
+
 /** Returns the step if the page still has what it needs, else the step that comes before it. */
 function possible(visit: Visit, step: Step): Step {
-  const { election, memory, ownBallots } = visit
+  const { election, memory } = visit
   if (step.name === 'receipt') return step
   if (election === undefined) return START
-  const hasVoted = ownBallots.of(election.uuid)?.arrived !== undefined
+  const hasVoted = hasOwnArrived(visit, election.uuid)
   const before: Step = hasVoted ? { name: 'done' } : START
   switch (step.name) {
     case 'start':
@@ -225,7 +241,7 @@ function draw(visit: Visit, step: Step): Screen {
     case 'enrolment':
       return visit.enrolment?.draw(step.view) ?? startScreen(visit)
     case 'done': {
-      const arrival = visit.ownBallots.of(visit.election?.uuid ?? '')?.arrived
+      const arrival = ownBallot(visit)?.arrived
       return arrival === undefined ? startScreen(visit) : doneScreen(visit, arrival)
     }
   }

@@ -12,7 +12,10 @@ import { TEXTS, type Texts } from './texts/en.ts'
 import { OTHERS } from './texts/others.ts'
 import type { Visit, VotersClient } from './visit.ts'
 
-/** Takes the voting code of a letter's link out of the address and the history, before anything else can happen. The election stays for a reload. */
+/**
+ * Takes the voting code of a letter's link out of the address and the tab's Back list. The election stays for a reload.
+ * The browser's list of visited pages keeps the whole link, and no page can delete it there.
+ */
 function takeLink(): string {
   const { hash, pathname, search } = location
   if (hash !== '') history.replaceState({ election: namedElection(hash) }, '', pathname + search)

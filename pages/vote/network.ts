@@ -1,9 +1,12 @@
 /** The part of the page that is loaded while the first screen is already there: the client, with all cryptography. */
+import { toHex, utf8 } from '../../base/index.ts'
 import { methodOf, parseLetterLink } from '../../client/index.ts'
 import { type LogInVoter, type OpenOptions, Voter } from '../../client/pages.ts'
+import { sha256 } from '../../crypto/index.ts'
 import { createPaperCode, paperCodeText } from '../../election/index.ts'
 import { codeOf } from '../parts/problem.ts'
 import { learnTranslations } from '../parts/translations.ts'
+import { plainCode } from './typing.ts'
 import type { VotersClient } from './visit.ts'
 
 export { parseLetterLink }
@@ -26,6 +29,7 @@ export async function openVoter(options: OpenOptions): Promise<NetworkClient> {
   return {
     ...voter,
     methodOf,
+    ownerOf: (code) => toHex(sha256(utf8(`psephos/receipt-owner/${plainCode(code)}`))).slice(0, 16),
     paperCode: ({ election, credential, station }) => {
       const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
       return paperCodeText(createPaperCode(election, station, credential, random))

@@ -1,6 +1,6 @@
 /**
- * What the page stores on the device: for each election the receipt of the voter's last ballot, and the tracker of a ballot that was sent and may still arrive. Never
- * the voting code, a choice or randomness.
+ * What the page stores on the device: for each election and voter the receipt of the last ballot, and the tracker of a
+ * ballot that was sent and may still arrive. Never the voting code, a choice or randomness.
  */
 
 /** A ballot that has arrived. */
@@ -15,6 +15,8 @@ export interface Arrival {
 /** The voter's ballots in one election. */
 export interface OwnBallot {
   readonly election: string
+  /** A hash of the voting code, because voters share devices. Missing in what earlier releases stored. */
+  readonly owner?: string | undefined
   readonly arrived?: Arrival | undefined
   /** The tracker of a ballot that was sent. It is not known yet whether it has arrived. */
   readonly sent?: string | undefined
@@ -22,10 +24,17 @@ export interface OwnBallot {
 
 /** The ballots that were cast on this device. If the browser stores nothing, they last as long as the page. */
 export interface OwnBallots {
-  of(election: string): OwnBallot | undefined
+  /** Returns the ballots of this owner; without one, those that were stored last. */
+  of(election: string, owner?: string): OwnBallot | undefined
   keep(ballot: OwnBallot): void
-  remove(election: string): void
+  /** Removes the ballots of this owner; without one, those of all. */
+  remove(election: string, owner?: string): void
 }
+
+/** Stands for the owner of ballots that were stored without one. */
+export const UNKNOWN_OWNER = ''
+/** Maximum number of voters whose receipts a device keeps for one election, so that its storage does not fill up. */
+export const OWNERS_MAX = 20
 
 const NAME = 'psephos-receipts'
 
@@ -55,20 +64,32 @@ export function openOwnBallots(storage: () => Storage = () => localStorage): Own
       isStored = false
     }
   }
-  const without = (election: string): readonly OwnBallot[] =>
-    read().filter((one) => one.election !== election)
+  const without = (election: string, owner?: string): readonly OwnBallot[] =>
+    read().filter((one) => !isOf(one, election, owner))
   return {
-    of: (election) => read().find((one) => one.election === election),
-    keep: (ballot) => write([ballot, ...without(ballot.election)]),
-    remove: (election) => write(without(election)),
+    of: (election, owner) => read().find((one) => isOf(one, election, owner)),
+    keep: (ballot) => {
+      const others = without(ballot.election, ballot.owner ?? UNKNOWN_OWNER)
+      const oldest = others.filter((one) => isOf(one, ballot.election)).slice(OWNERS_MAX - 1)
+      write([ballot, ...others.filter((one) => !oldest.includes(one))])
+    },
+    remove: (election, owner) => write(without(election, owner)),
   }
 }
 
+function isOf(ballot: OwnBallot, election: string, owner?: string): boolean {
+  return ballot.election === election && (owner === undefined || owner === (ballot.owner ?? UNKNOWN_OWNER))
+}
+
 function isOwnBallot(value: unknown): value is OwnBallot {
-  const { election, arrived, sent } = (value ?? {}) as Partial<Record<keyof OwnBallot, unknown>>
+  const { election, owner, arrived, sent } = (value ?? {}) as Partial<Record<keyof OwnBallot, unknown>>
   const { tracker, receipt, time } = (arrived ?? {}) as Partial<Record<keyof Arrival, unknown>>
   const isArrival = typeof tracker === 'string' && typeof time === 'number' && isTextOrMissing(receipt)
-  return typeof election === 'string' && isTextOrMissing(sent) && (arrived === undefined || isArrival)
+  return (
+    typeof election === 'string' &&
+    [owner, sent].every(isTextOrMissing) &&
+    (arrived === undefined || isArrival)
+  )
 }
 
 function isTextOrMissing(value: unknown): boolean {

@@ -18,9 +18,14 @@ const IGNORED = /[\p{Z}\p{P}\p{C}\p{S}\u30fc]/gu
 /** Without 0, I and l. Codes have no capital O either, so it is read as a small one. */
 const POSSIBLE = /^[1-9A-HJ-Za-km-z]$/
 
+/** Returns the letters and digits of a code, however it was typed. */
+export function plainCode(text: string): string {
+  return text.normalize('NFKC').replace(IGNORED, '').replaceAll('O', 'o')
+}
+
 /** Returns the first typing error; undefined if the text has the form of a voting code. */
 export function slipIn(text: string): Slip | undefined {
-  const typed = [...text.normalize('NFKC').replace(IGNORED, '')]
+  const typed = [...plainCode(text)]
   if (typed.length === 0) return { kind: 'empty' }
   const place = typed.findIndex((character) => !POSSIBLE.test(character))
   const character = typed[place]

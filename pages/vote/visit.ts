@@ -2,6 +2,7 @@
  * What the page knows while it is open: the way that the voter has come, the voting code and the choices. It is in memory alone, so it is gone when the page is closed.
  */
 import type { Election, ListedElection, PreparedBallot, Voter } from '../../client/pages.ts'
+import type { Child } from '../parts/element.ts'
 import type { Frame } from '../parts/frame.ts'
 import type { Language } from '../parts/languages.ts'
 import type { CommonTexts } from '../parts/texts/en.ts'
@@ -9,7 +10,7 @@ import type { Translation } from '../parts/translation.ts'
 import type { Choice } from './choices.ts'
 import type { Enrolment, Enrolments, View } from './enrolment/part.ts'
 import type { Kinds, MethodOf } from './kinds/kind.ts'
-import type { OwnBallots } from './receipts.ts'
+import type { OwnBallot, OwnBallots } from './receipts.ts'
 import type { Texts } from './texts/en.ts'
 
 /** A screen to which the browser's Back button can return. */
@@ -46,6 +47,8 @@ export interface Memory {
   choices: readonly Choice[]
   /** The encrypted ballot for the choices on the check screen. */
   prepared?: Promise<PreparedBallot> | undefined
+  /** Draws who can decrypt, once the network has said it. */
+  custody?: Promise<() => readonly Child[]> | undefined
   casting?: Casting | undefined
   /** The tracker of this ballot, once it was sent. */
   sent?: string
@@ -58,7 +61,13 @@ export type Wanted = string | undefined | (() => Promise<string | undefined>)
 export type VotersClient = Pick<
   Voter,
   'elections' | 'election' | 'ballotOf' | 'prepare' | 'resume' | 'find' | 'check' | 'verify'
-> & { readonly methodOf: MethodOf }
+> &
+  // A draft that people try has no trustees yet.
+  Partial<Pick<Voter, 'custody'>> & {
+    readonly methodOf: MethodOf
+    /** Returns the hash under which this device stores the ballots of a voting code. */
+    ownerOf(code: string): string
+  }
 
 /** A voter's visit to the page. */
 export interface Visit {
@@ -69,6 +78,8 @@ export interface Visit {
   readonly addTexts: Translation<Texts>['add']
   readonly frame: Frame
   readonly ownBallots: OwnBallots
+  /** Whose ballots the page shows: the hash of the voting code that this tab got last. Undefined if it got none. */
+  owner?: string | undefined
   /** The client, as soon as it is loaded. Tries again if opening it failed. */
   voter(): Promise<VotersClient>
   /** The step that is on the screen. After a wait, another one may have taken its place. */
@@ -98,6 +109,11 @@ export interface Visit {
 /** Returns the memory of a voter who has not said anything yet. */
 export function emptyMemory(): Memory {
   return { typed: '', isFromLink: false, isAdmitted: false, choices: [] }
+}
+
+/** Returns the stored ballots of the voter who is using the page, never those of another voter on this device. */
+export function ownBallot({ ownBallots, election, owner }: Visit): OwnBallot | undefined {
+  return election === undefined || owner === undefined ? undefined : ownBallots.of(election.uuid, owner)
 }
 
 /** Returns the election of the visit. Throws on screens that come before it is known. */

@@ -74,6 +74,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
  */
 export const SECOND_DOORS: readonly string[] = [
   'client/counting/index.ts',
+  'client/custody/index.ts',
   'base/ssz/index.ts',
   'crypto/ccm/index.ts',
   'election/any/index.ts',

@@ -104,7 +104,7 @@ const RESULT: Texts['afterwards']['result'] = {
   noticeWithoutPaper: 'ما زالت الأصوات التي على الورق قيد العدّ، وهي ليست في هذه النتيجة.',
   noticeTurnout: (voted, voters, share) =>
     `عدد من صوّتوا: ${voted} من مجموع الناخبين، وعددهم ${voters} (${share}).`,
-  noticeEnd: 'لا يستطيع أحد أن يعرف ما اختاره شخص ما، ويستطيع الجميع إعادة عدّ النتيجة.',
+  noticeEnd: 'يستطيع الجميع إعادة عدّ أوراق الاقتراع الإلكترونية.',
   noticeRecount: (address) => `أعيدوا العدّ هنا: ${address}`,
 
   recount: 'أعد العدّ بنفسك',

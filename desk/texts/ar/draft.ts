@@ -111,11 +111,6 @@ export const PUBLISH: Texts['publish'] = {
   registrars: 'قائمة الناخبين',
   registrarRule: (needed, all) =>
     all === 1 ? 'يجب أن يوقّعها المسجّل.' : `عدد المسجّلين الذين يجب أن يوقّعوها: ${needed} من ${all}.`,
-  trustees: 'مفتاح أوراق الاقتراع',
-  trusteeRule: (names, needed, all) =>
-    all === 1
-      ? `يملكه: ${names}.`
-      : `يملكه حصصًا: ${names}. عدد الأمناء الذين يجب أن يشاركوا في فكّ تشفير مجموع أوراق الاقتراع: ${needed} من ${all}.`,
   change: 'غيّر شيئًا',
   forGood: 'النشر النهائي',
   forGoodStory: 'بعد النشر لا يستطيع أحد تغيير أي شيء: لا كلمة ولا إجابة ولا موعد.',

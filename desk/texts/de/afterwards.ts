@@ -113,7 +113,7 @@ const RESULT: Texts['afterwards']['result'] = {
   noticeBegin: (election, ended) => `Ergebnis der Abstimmung „${election}“\nEnde der Stimmabgabe: ${ended}`,
   noticeWithoutPaper: 'Die Stimmen auf Papier werden noch ausgezählt und sind nicht enthalten.',
   noticeTurnout: (voted, voters, share) => `Beteiligung: ${voted} von ${voters} Wählern (${share})`,
-  noticeEnd: 'Niemand kann sehen, wie jemand abgestimmt hat, und jeder kann das Ergebnis nachzählen.',
+  noticeEnd: 'Jeder kann die elektronischen Stimmzettel nachzählen.',
   noticeRecount: (address) => `Hier können Sie nachzählen: ${address}`,
 
   recount: 'Selbst nachzählen',

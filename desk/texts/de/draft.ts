@@ -126,11 +126,6 @@ export const PUBLISH: Texts['publish'] = {
     all === 1
       ? 'Die Registerstelle muss es unterschreiben.'
       : `${needed} von ${all} Registerstellen müssen es unterschreiben.`,
-  trustees: 'Schlüssel für die Stimmzettel',
-  trusteeRule: (names, needed, all) =>
-    all === 1
-      ? `Ihn hat ${names}.`
-      : `Ihn haben in Teilen: ${names}. Um die Summe der Stimmzettel zu entschlüsseln, müssen ${needed} von ${all} mitwirken.`,
   change: 'Etwas ändern',
   forGood: 'Endgültig veröffentlichen',
   forGoodStory: 'Danach kann niemand mehr etwas ändern: kein Wort, keine Antwort, keinen Termin.',

@@ -41,7 +41,7 @@ Das ist Ihr Zugangscode:
 
 {code}
 
-${page === '' ? '' : 'Hier stimmen Sie ab: {link}\n\n'}Wer diesen Code hat, kann an Ihrer Stelle abstimmen. Leiten Sie diese E-Mail nicht weiter, und löschen Sie sie nach dem Ende der Stimmabgabe.
+${page === '' ? '' : 'Hier stimmen Sie ab: {link}\n\nWenn andere das Gerät benutzen, tippen Sie den Code in einem privaten Fenster ein: Ein Link bleibt im Verlauf.\n\n'}Wer diesen Code hat, kann an Ihrer Stelle abstimmen. Leiten Sie diese E-Mail nicht weiter, und löschen Sie sie nach dem Ende der Stimmabgabe.
 
 ${questions(contact)}
 

@@ -115,7 +115,7 @@ const RESULT = {
   noticeWithoutPaper: 'The votes on paper are still being counted and are not included.',
   noticeTurnout: (voted: string, voters: string, share: string) =>
     `${voted} of ${voters} people voted (${share}).`,
-  noticeEnd: 'Nobody can see how a person voted, and everybody can recount the result.',
+  noticeEnd: 'Everybody can recount the electronic ballots.',
   noticeRecount: (address: string) => `Recount it here: ${address}`,
 
   recount: 'Recount it yourself',

@@ -121,11 +121,6 @@ export const PUBLISH = {
   registrars: 'List of voters',
   registrarRule: (needed: number, all: number): string =>
     all === 1 ? 'The registrar must sign it.' : `${needed} of ${all} registrars must sign it.`,
-  trustees: 'Key of the ballots',
-  trusteeRule: (names: string, needed: number, all: number): string =>
-    all === 1
-      ? `${names} holds it.`
-      : `Held by ${names}. To open the sum of the ballots, it takes ${needed} of ${all}.`,
   change: 'Change something',
   forGood: 'Publish for good',
   forGoodStory: 'After this, nobody can change anything: no word, no answer, no date.',

@@ -50,7 +50,7 @@ This is your voting code:
 
 {code}
 
-${page === '' ? '' : 'Vote here: {link}\n\n'}Whoever has this code can vote in your place. Do not pass this e-mail on, and delete it after the voting.
+${page === '' ? '' : 'Vote here: {link}\n\nIf others use the device, type the code in a private window: a link stays in the browser’s history.\n\n'}Whoever has this code can vote in your place. Do not pass this e-mail on, and delete it after the voting.
 
 ${questions(contact)}
 `,

@@ -112,7 +112,7 @@ const RESULT: Texts['afterwards']['result'] = {
   noticeBegin: (election, ended) => `Resultado de «${election}»\nLa votación terminó el ${ended}.`,
   noticeWithoutPaper: 'Los votos en papel todavía se están contando y no están incluidos.',
   noticeTurnout: (voted, voters, share) => `Han votado ${voted} de ${voters} personas (${share}).`,
-  noticeEnd: 'Nadie puede ver qué ha votado una persona, y cualquiera puede repetir el recuento.',
+  noticeEnd: 'Cualquiera puede repetir el recuento de las papeletas electrónicas.',
   noticeRecount: (address) => `Haga el recuento aquí: ${address}`,
 
   recount: 'Hacer el recuento aquí',

@@ -129,11 +129,6 @@ export const PUBLISH: Texts['publish'] = {
     all === 1
       ? 'El responsable de la lista tiene que firmarla.'
       : `Número de responsables que tienen que firmarla: ${needed} de ${all}.`,
-  trustees: 'Clave de las papeletas',
-  trusteeRule: (names, needed, all) =>
-    all === 1
-      ? `La tiene ${names}.`
-      : `La tienen por partes: ${names}. Custodios que tienen que participar para descifrar la suma de las papeletas: ${needed} de ${all}.`,
   change: 'Cambiar algo',
   forGood: 'Publicar definitivamente',
   forGoodStory: 'Después, nadie podrá cambiar nada: ni una palabra, ni una respuesta, ni una fecha.',

@@ -41,7 +41,7 @@ Este es su código de votación:
 
 {code}
 
-${page === '' ? '' : 'Vote aquí: {link}\n\n'}Quien tenga este código puede votar en su lugar. No reenvíe este correo y bórrelo después de la votación.
+${page === '' ? '' : 'Vote aquí: {link}\n\nEn un dispositivo compartido, escriba el código en una ventana privada: un enlace queda en el historial.\n\n'}Quien tenga este código puede votar en su lugar. No reenvíe este correo y bórrelo después de la votación.
 
 ${questions(contact)}
 

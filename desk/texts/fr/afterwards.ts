@@ -112,7 +112,7 @@ const RESULT: Texts['afterwards']['result'] = {
   noticeBegin: (election, ended) => `Résultat du vote « ${election} »\nFin du vote : ${ended}`,
   noticeWithoutPaper: 'Les voix sur papier sont encore en cours de dépouillement et ne sont pas comprises.',
   noticeTurnout: (voted, voters, share) => `Participation : ${voted} électeurs sur ${voters} (${share})`,
-  noticeEnd: 'Personne ne peut voir ce qu’une personne a voté, et chacun peut recompter le résultat.',
+  noticeEnd: 'Chacun peut recompter les bulletins électroniques.',
   noticeRecount: (address) => `Vous pouvez recompter ici : ${address}`,
 
   recount: 'Recompter vous-même',

@@ -126,11 +126,6 @@ export const PUBLISH: Texts['publish'] = {
     all === 1
       ? 'Le responsable de la liste doit la signer.'
       : `Nombre de responsables qui doivent la signer : ${needed} sur ${all}.`,
-  trustees: 'Clé des bulletins',
-  trusteeRule: (names, needed, all) =>
-    all === 1
-      ? `Détenue par ${names}.`
-      : `Détenue par parts : ${names}. Nombre de dépositaires qui doivent participer pour déchiffrer la somme des bulletins : ${needed} sur ${all}.`,
   change: 'Changer quelque chose',
   forGood: 'Publier définitivement',
   forGoodStory: 'Après cela, personne ne peut plus rien changer : ni un mot, ni une réponse, ni une date.',

@@ -41,7 +41,7 @@ Voici votre code de vote :
 
 {code}
 
-${page === '' ? '' : 'Votez ici : {link}\n\n'}Quiconque a ce code peut voter à votre place. Ne transférez pas cet e-mail, et supprimez-le après le vote.
+${page === '' ? '' : 'Votez ici : {link}\n\nSur un appareil partagé, tapez le code dans une fenêtre privée : un lien reste dans l’historique.\n\n'}Quiconque a ce code peut voter à votre place. Ne transférez pas cet e-mail, et supprimez-le après le vote.
 
 ${questions(contact)}
 

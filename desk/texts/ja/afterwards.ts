@@ -106,7 +106,7 @@ const RESULT: Texts['afterwards']['result'] = {
   noticeWithoutPaper: '紙の票はまだ集計中で、含まれていません。',
   noticeTurnout: (voted, voters, share) =>
     `有権者${voters}人のうち${voted}人が投票しました（投票率 ${share}）。`,
-  noticeEnd: '誰が何を選んだかは誰にも分かりません。また、結果は誰でも数え直せます。',
+  noticeEnd: '電子投票は誰でも数え直せます。',
   noticeRecount: (address) => `数え直しはこちら：${address}`,
 
   recount: '自分で数え直す',

@@ -116,11 +116,6 @@ export const PUBLISH: Texts['publish'] = {
       : needed === all
         ? `${all}の名簿担当すべての署名が必要です。`
         : `${all}の名簿担当のうち、${needed}の署名が必要です。`,
-  trustees: '投票用紙の鍵',
-  trusteeRule: (names, needed, all) =>
-    all === 1
-      ? `持っている管理者：${names}`
-      : `分けて持っている管理者：${names}。投票用紙の合計を復号するには、${all}の管理者のうち${needed}の参加が必要です。`,
   change: '内容を変更する',
   forGood: '公開する（取り消せません）',
   forGoodStory: '公開したあとは、言葉も、答えも、日程も、誰も変更できません。',

@@ -107,7 +107,7 @@ const RESULT: Texts['afterwards']['result'] = {
   noticeBegin: (election, ended) => `Результат голосования «${election}»\nГолосование закончилось: ${ended}.`,
   noticeWithoutPaper: 'Голоса на бумаге ещё подсчитываются и не учтены.',
   noticeTurnout: (voted, voters, share) => `Проголосовало избирателей: ${voted} из ${voters} (${share}).`,
-  noticeEnd: 'Никто не может узнать, как проголосовал человек, и каждый может пересчитать результат.',
+  noticeEnd: 'Каждый может пересчитать электронные бюллетени.',
   noticeRecount: (address) => `Пересчитать можно здесь: ${address}`,
 
   recount: 'Пересчитать здесь',

@@ -7,7 +7,7 @@ import {
   type PicturePart,
   type TablePart,
 } from '../../../client/counting/index.ts'
-import type { NumbersQuestion } from '../../../election/any/index.ts'
+import { exchangeIn, type NumbersQuestion } from '../../../election/any/index.ts'
 import { type Attributes, element } from '../../parts/element.ts'
 import { localeOf } from '../../parts/languages.ts'
 import { translationOf } from '../../parts/original.ts'
@@ -19,7 +19,8 @@ export interface Counting {
   readonly question: NumbersQuestion
   /** Undefined as long as there is no result: then only the method is shown. */
   readonly ballots: readonly (readonly number[])[] | undefined
-  readonly hasPaper: boolean
+  /** Undefined if only an archive is known, which does not say it. */
+  readonly hasPaper: boolean | undefined
 }
 
 export function countElements({
@@ -38,10 +39,12 @@ export function countElements({
   const all = (some: readonly string[]): string => names.format(some)
   const counting = { texts, number, name: translated, all }
   if (ballots === undefined) return [element('p', {}, methodText(question, counting) ?? texts.noMethod)]
-  const parts = explainNumbers(question, ballots, counting)
+  const parts = explainNumbers(question, ballots, counting, hasPaper)
   return [
     ...parts.flatMap((part) => partElements(part, texts)),
-    ...(hasPaper ? [element('p', {}, texts.onPaper)] : []),
+    ...(hasPaper === undefined && exchangeIn([question]) === undefined
+      ? [element('p', {}, texts.paperUnknown)]
+      : []),
   ]
 }
 

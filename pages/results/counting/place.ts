@@ -5,12 +5,12 @@ import { errorText, PageError } from '../../parts/problem.ts'
 import { commonTexts } from '../../parts/translation.ts'
 import type { Words } from '../words.ts'
 
-/** Shows a question with its count. `hasPaper`: whether people also voted on paper, whose rankings are counted apart. */
+/** Shows a question with its count. `hasPaper`: whether people also voted on paper, if that is known. */
 export function countPlace(
   words: Words,
   question: NumbersQuestion,
   ballots: readonly (readonly number[])[],
-  hasPaper: boolean,
+  hasPaper: boolean | undefined,
 ): HTMLElement {
   const heading = element('h3', {}, foreign(question.question))
   return element('div', { class: 'count' }, heading, countOf(words, question, ballots, hasPaper))
@@ -21,7 +21,7 @@ export function countOf(
   words: Words,
   question: NumbersQuestion,
   ballots?: readonly (readonly number[])[],
-  hasPaper = false,
+  hasPaper?: boolean,
 ): HTMLElement {
   const place = element('div', {}, element('p', { class: 'waiting' }, words.texts.counting))
   Promise.all([import('./elements.ts'), import('./languages.ts')])

@@ -36,7 +36,7 @@ export function outcomeScreen(words: Words, outcome: Outcome, again: () => void)
     body: [
       verdictOf(words, outcome),
       ...limitsOf(words, report),
-      ...recountedVotes(words, report, record?.result),
+      ...recountedVotes(words, report, record),
       ballots > 0 &&
         pairs([
           [recount.checked, format.number(ballots)],

@@ -1,7 +1,8 @@
 /** The votes that a recount found, for questions of any type. */
-import { claimedResult, splitVotes } from '../../../client/index.ts'
+import { claimedResult, hasPaperBallots, recordFigures, splitVotes } from '../../../client/index.ts'
 import type { AuditReport } from '../../../election/audit/index.ts'
-import { type Counts, isNumbers } from '../../../election/index.ts'
+import { isNumbers } from '../../../election/index.ts'
+import type { ElectionRecord } from '../../../ledger/index.ts'
 import { countPlace } from '../counting/place.ts'
 import { type Column, columnsOf, voteTables } from '../result.ts'
 import type { Words } from '../words.ts'
@@ -10,8 +11,10 @@ import type { Words } from '../words.ts'
 export function recountedVotes(
   words: Words,
   report: AuditReport,
-  certified: Counts | undefined,
+  record: ElectionRecord | undefined,
 ): readonly HTMLElement[] {
+  const certified = record?.result
+  const hasPaper = record && hasPaperBallots(recordFigures(record))
   const { recount } = words.texts
   const questions = report.outcomes.map(({ question }) => question)
   const { result, numbers } = splitVotes(questions, claimedResult(report))
@@ -23,6 +26,6 @@ export function recountedVotes(
   return questions.flatMap((question, i) => {
     if (!isNumbers(question)) return voteTables(words, [question], columnsOf(columns, i))
     const ballots = numbers?.[i]
-    return ballots === undefined ? [] : [countPlace(words, question, ballots, false)]
+    return ballots === undefined ? [] : [countPlace(words, question, ballots, hasPaper)]
   })
 }

@@ -70,9 +70,9 @@ export const TEXTS: Texts = {
     abandoned: 'Diese Abstimmung wurde abgebrochen.',
   },
   reason: (reason) => `Der Grund: ${reason}`,
+  withoutPaper: 'Die Stimmabgabe ist beendet, aber in diesem Ergebnis fehlen Stimmen auf Papier.',
 
-  mixing:
-    'Die Stimmabgabe ist beendet. Die Treuhänder mischen die Stimmzettel, damit niemand weiß, von wem sie sind, und entschlüsseln sie dann.',
+  mixing: 'Die Stimmabgabe ist beendet. Die Treuhänder mischen die Stimmzettel und entschlüsseln sie dann.',
   awaited: 'Worauf gewartet wird',
   awaitsKey: (names, until) =>
     `Für den Wahlschlüssel müssen den nächsten Schritt tun: ${names}, bis ${until}.`,
@@ -107,6 +107,7 @@ export const TEXTS: Texts = {
   sum: 'Summe',
   share: 'Anteil',
   shares: 'Die Anteile beziehen sich auf alle, die abgestimmt haben.',
+  sharesOfElectronic: 'Die Anteile beziehen sich auf alle, die elektronisch abgestimmt haben.',
   sharesOfSeveral:
     'Die Anteile beziehen sich auf alle, die abgestimmt haben. Wo mehrere Antworten möglich waren, können sie zusammen mehr als 100 % ergeben.',
 
@@ -143,12 +144,9 @@ export const TEXTS: Texts = {
 
   key: 'Wer den Schlüssel hat',
   keyStory:
-    'Die Stimmzettel sind verschlüsselt. Diese Treuhänder haben den Schlüssel dazu in Teilen, und niemand hat den ganzen. Sie entschlüsseln die Summe aller Stimmzettel, nie einen einzelnen.',
+    'Die Stimmzettel sind verschlüsselt. Nach den Regeln entschlüsseln die Treuhänder nur die Summe aller Stimmzettel.',
   keyStoryMixed:
-    'Die Stimmzettel sind verschlüsselt. Diese Treuhänder haben den Schlüssel dazu in Teilen, und niemand hat den ganzen. Sie mischen die Stimmzettel, bevor sie sie entschlüsseln. So kann jeder die Rangfolgen und Noten sehen, aber niemand weiß, von wem sie sind.',
-  keyMandatory: (names) => `Ohne sie kann nichts entschlüsselt werden: ${names}.`,
-  keyMembers: (needed, all) => `Von den übrigen Treuhändern müssen mitwirken: ${needed} von ${all}.`,
-  keyThreshold: (needed, all) => `Zum Entschlüsseln müssen mitwirken: ${needed} von ${all} Treuhändern.`,
+    'Die Stimmzettel sind verschlüsselt. Die Treuhänder mischen die Stimmzettel, bevor sie sie entschlüsseln. Dann kann jeder die Rangfolgen und Noten sehen, ohne Namen.',
   trustee: 'Treuhänder',
   part: 'Teil',
   parts: {

@@ -37,10 +37,10 @@ export const TEXTS = {
     abandoned: 'This election was abandoned.',
   },
   reason: (reason: string) => `The reason: ${reason}`,
+  withoutPaper: 'Voting is over, but this result lacks votes on paper.',
 
   /** For elections with rankings or grades. */
-  mixing:
-    'Voting is over. The trustees shuffle the ballots, so that nobody can tell whose they are, and then decrypt them.',
+  mixing: 'Voting is over. The trustees shuffle the ballots, and then decrypt them.',
   awaited: 'What is awaited',
   awaitsKey: (names: string, until: string) =>
     `${names} must do the next step of making the election key, by ${until}.`,
@@ -75,6 +75,7 @@ export const TEXTS = {
   sum: 'Sum',
   share: 'Share',
   shares: 'Shares are of all who voted.',
+  sharesOfElectronic: 'Shares are of all who voted electronically.',
   sharesOfSeveral:
     'Shares are of all who voted. Where voters could choose several answers, the shares can add up to more than 100%.',
 
@@ -110,13 +111,9 @@ export const TEXTS = {
   ends: 'Voting ends',
 
   key: 'Who holds the key',
-  keyStory:
-    'Ballots are encrypted. These trustees hold the key to them in parts, and nobody has the whole key. They decrypt the sum of all ballots, never a single ballot.',
+  keyStory: 'Ballots are encrypted. By the rules, the trustees decrypt only the sum of all ballots.',
   keyStoryMixed:
-    'Ballots are encrypted. These trustees hold the key to them in parts, and nobody has the whole key. They shuffle the ballots before they decrypt them. So everybody can see the rankings and grades, but nobody can tell whose they are.',
-  keyMandatory: (names: string) => `Without ${names}, nothing can be decrypted.`,
-  keyMembers: (needed: string, all: string) => `Of the other trustees, ${needed} of ${all} must take part.`,
-  keyThreshold: (needed: string, all: string) => `To decrypt, ${needed} of ${all} trustees must take part.`,
+    'Ballots are encrypted. The trustees shuffle the ballots before they decrypt them. Then everybody can see the rankings and grades, without names.',
   trustee: 'Trustee',
   part: 'Part',
   parts: {

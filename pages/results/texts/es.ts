@@ -69,9 +69,9 @@ export const TEXTS: Texts = {
     abandoned: 'Esta votación se canceló.',
   },
   reason: (reason) => `El motivo: ${reason}`,
+  withoutPaper: 'La votación ha terminado, pero en este resultado faltan votos en papel.',
 
-  mixing:
-    'La votación ha terminado. Los custodios mezclan las papeletas, para que nadie sepa de quién son, y después las descifran.',
+  mixing: 'La votación ha terminado. Los custodios mezclan las papeletas y después las descifran.',
   awaited: 'Qué se espera',
   awaitsKey: (names, until) =>
     `Para crear la clave de la votación, el próximo paso corresponde a: ${names}, a más tardar el ${until}.`,
@@ -106,6 +106,7 @@ export const TEXTS: Texts = {
   sum: 'Suma',
   share: 'Porcentaje',
   shares: 'Los porcentajes se refieren a todas las personas que han votado.',
+  sharesOfElectronic: 'Los porcentajes se refieren a todos los que votaron electrónicamente.',
   sharesOfSeveral:
     'Los porcentajes se refieren a todas las personas que han votado. Donde se podían elegir varias respuestas, pueden sumar más del 100 %.',
 
@@ -146,14 +147,9 @@ export const TEXTS: Texts = {
 
   key: 'Quién tiene la clave',
   keyStory:
-    'Las papeletas están cifradas. Estos custodios tienen la clave por partes, y nadie la tiene entera. Descifran la suma de todas las papeletas, nunca una sola.',
+    'Las papeletas están cifradas. Según las reglas, los custodios solo descifran la suma de todas las papeletas.',
   keyStoryMixed:
-    'Las papeletas están cifradas. Estos custodios tienen la clave por partes, y nadie la tiene entera. Mezclan las papeletas antes de descifrarlas. Así todos pueden ver los órdenes y las calificaciones, pero nadie sabe de quién son.',
-  keyMandatory: (names) => `Sin ellos no se puede descifrar nada: ${names}.`,
-  keyMembers: (needed, all) =>
-    `Número de los demás custodios que tienen que participar: ${needed} de ${all}.`,
-  keyThreshold: (needed, all) =>
-    `Número de custodios que tienen que participar para descifrar: ${needed} de ${all}.`,
+    'Las papeletas están cifradas. Los custodios mezclan las papeletas antes de descifrarlas. Después todos pueden ver los órdenes y las calificaciones, sin nombres.',
   trustee: 'Custodio',
   part: 'Parte',
   parts: {

@@ -69,9 +69,9 @@ export const TEXTS: Texts = {
     abandoned: 'Ce vote a été abandonné.',
   },
   reason: (reason) => `La raison : ${reason}`,
+  withoutPaper: 'Le vote est terminé, mais il manque des votes sur papier dans ce résultat.',
 
-  mixing:
-    'Le vote est terminé. Les dépositaires mélangent les bulletins, pour que personne ne sache de qui ils sont, puis les déchiffrent.',
+  mixing: 'Le vote est terminé. Les dépositaires mélangent les bulletins, puis les déchiffrent.',
   awaited: 'Ce qui est attendu',
   awaitsKey: (names, until) =>
     `Pour créer la clé du vote, la prochaine étape revient à : ${names}, au plus tard le ${until}.`,
@@ -106,6 +106,7 @@ export const TEXTS: Texts = {
   sum: 'Somme',
   share: 'Part',
   shares: 'Les parts se rapportent à toutes les personnes qui ont voté.',
+  sharesOfElectronic: 'Les parts se rapportent à tous ceux qui ont voté par voie électronique.',
   sharesOfSeveral:
     'Les parts se rapportent à toutes les personnes qui ont voté. Là où l’on pouvait choisir plusieurs réponses, leur somme peut dépasser 100 %.',
 
@@ -146,14 +147,9 @@ export const TEXTS: Texts = {
 
   key: 'Qui détient la clé',
   keyStory:
-    'Les bulletins sont chiffrés. Ces dépositaires détiennent la clé par parts, et personne ne l’a en entier. Ils déchiffrent la somme de tous les bulletins, jamais un seul bulletin.',
+    'Les bulletins sont chiffrés. Selon les règles, les dépositaires ne déchiffrent que la somme de tous les bulletins.',
   keyStoryMixed:
-    'Les bulletins sont chiffrés. Ces dépositaires détiennent la clé par parts, et personne ne l’a en entier. Ils mélangent les bulletins avant de les déchiffrer. Chacun peut donc voir les classements et les mentions, mais personne ne sait de qui ils sont.',
-  keyMandatory: (names) => `Sans eux, rien ne peut être déchiffré : ${names}.`,
-  keyMembers: (needed, all) =>
-    `Nombre des autres dépositaires qui doivent participer : ${needed} sur ${all}.`,
-  keyThreshold: (needed, all) =>
-    `Nombre de dépositaires qui doivent participer au déchiffrement : ${needed} sur ${all}.`,
+    'Les bulletins sont chiffrés. Les dépositaires mélangent les bulletins avant de les déchiffrer. Chacun peut alors voir les classements et les mentions, sans les noms.',
   trustee: 'Dépositaire',
   part: 'Part',
   parts: {

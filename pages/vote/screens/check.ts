@@ -7,6 +7,7 @@ import { errorText } from '../../parts/problem.ts'
 import { castNow, prepared } from '../casting.ts'
 import { type Choice, isSkipped, NO_CHOICE } from '../choices.ts'
 import { electionOf, type Visit } from '../visit.ts'
+import { custodyPlace } from './custody.ts'
 import { endsSoon } from './ending.ts'
 
 /** Shows the choices. The ballot is encrypted now, because a device must commit itself before it learns whether it is tested. */
@@ -23,6 +24,7 @@ export function checkScreen(visit: Visit): Screen {
       choicesOf(visit, (place) => changeButton(visit, place)),
       memory.standing === 'voted' && element('p', {}, texts.replaces),
       element('p', {}, visit.kinds?.secrecy(questions) ?? texts.secret),
+      custodyPlace(visit),
       element('p', { class: 'lead' }, element('strong', {}, texts.notYet)),
       element(
         'div',

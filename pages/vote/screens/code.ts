@@ -4,6 +4,7 @@ import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
 import { CODE_LENGTH, slipIn } from '../typing.ts'
 import { electionOf, type Visit } from '../visit.ts'
+import { askCustody } from './custody.ts'
 
 /** The id of the field. */
 const FIELD = 'code'
@@ -79,6 +80,7 @@ export function codeScreen(visit: Visit, mistake?: () => string): Screen {
       element('button', {}, next),
       button(back, () => history.back(), { class: 'plain' }),
     ),
+    memory.isFromLink && element('p', {}, texts().linkStays),
   )
   return mistake === undefined
     ? { title: code, body: [fields] }
@@ -102,12 +104,12 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
   const isGone = (): boolean => visit.step !== step
   try {
     const election = electionOf(visit).uuid
-    const { isOnRoll, isStruckOff, tracker } = await (await visit.voter()).ballotOf({
-      election,
-      credential: typed,
-    })
+    const voter = await visit.voter()
+    const { isOnRoll, isStruckOff, tracker } = await voter.ballotOf({ election, credential: typed })
     if (isGone()) return
     if (!isOnRoll) return refuse(() => texts().notOnRoll)
+    visit.owner = voter.ownerOf(typed)
+    askCustody(visit)
     memory.isAdmitted = !isStruckOff
     memory.isInterrupted = false
     memory.standing = isStruckOff ? 'struck-off' : tracker === undefined ? undefined : 'voted'

@@ -32,11 +32,13 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
       element('div', { class: 'actions' }, save, print),
       phase === 'open' && element('h2', {}, texts.later),
       phase === 'open' && element('p', {}, hasKey ? texts.againUntilEnd : texts.changeUntil(time(closesAt))),
+      phase === 'open' && element('p', {}, texts.againIsSeen),
       phase === 'open' && element('p', {}, texts.resultAfter),
       element(
         'details',
         {},
         element('summary', {}, texts.shared),
+        phase === 'open' && element('p', {}, texts.linkStays),
         element('p', {}, texts.sharedHelp),
         element(
           'p',
@@ -60,7 +62,7 @@ function pageAddress(): string {
 }
 
 function remove(visit: Visit): void {
-  visit.ownBallots.remove(electionOf(visit).uuid)
+  visit.ownBallots.remove(electionOf(visit).uuid, visit.owner)
   visit.replace({ name: 'start' })
   visit.frame.say(visit.texts().removed)
 }

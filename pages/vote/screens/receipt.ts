@@ -19,7 +19,7 @@ export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
   const { election, memory } = visit
   const texts = visit.texts()
   const text = wrong?.say(texts)
-  const own = visit.ownBallots.of(election?.uuid ?? '')?.arrived?.receipt
+  const own = visit.ownBallots.of(election?.uuid ?? '', visit.owner)?.arrived?.receipt
   const mistakeAt = (field: Wrong['field']): string | undefined => (wrong?.field === field ? text : undefined)
   const part = (label: string, act: () => unknown, ...content: readonly Child[]): HTMLElement => {
     const progress = element('p', { class: 'waiting', hidden: true }, texts.checking)

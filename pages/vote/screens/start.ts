@@ -4,7 +4,9 @@ import { button, type Child, element, foreign } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { errorDetails, errorText } from '../../parts/problem.ts'
 import { writeTime } from '../../parts/times.ts'
-import { electionOf, type Visit } from '../visit.ts'
+import { type OwnBallot, UNKNOWN_OWNER } from '../receipts.ts'
+import { plainCode } from '../typing.ts'
+import { electionOf, emptyMemory, ownBallot, type Visit } from '../visit.ts'
 import { admit } from './code.ts'
 
 /** The address of the observers' page, about one election if its id is given. */
@@ -66,7 +68,7 @@ export function startScreen(visit: Visit): Screen {
   const about = description !== '' && element('p', {}, foreign(description))
   const heading = element('h1', {}, foreign(name))
   const { enrolment } = visit
-  const state = enrolment?.start() ?? stateOf(visit, election)
+  const state = (hasOtherLink(visit) ? undefined : enrolment?.start()) ?? stateOf(visit, election)
   return { title: name, body: [heading, about, ...state, enrolment?.end(), otherWays(visit)] }
 }
 
@@ -107,25 +109,27 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
 
 function openState(visit: Visit, until: string): readonly Child[] {
   const texts = visit.texts()
-  const own = visit.ownBallots.of(electionOf(visit).uuid)
+  const {
+    need = texts.needLetter,
+    code,
+    more,
+  } = (hasOtherLink(visit) ? undefined : visit.enrolment?.voting()) ?? {}
+  // Only a link says who is looking at this screen: the voter before may have handed the device on.
+  const own = visit.memory.isFromLink ? ownBallot(visit) : undefined
   const hasVoted = own?.arrived !== undefined
-  const { need = texts.needLetter, code, more } = visit.enrolment?.voting() ?? {}
-  const isInterrupted = visit.memory.isInterrupted === true && own?.sent === undefined
   const begin = (): unknown => (code === undefined ? visit.go({ name: 'code' }) : admit(visit, code))
+  const beginAfresh = (): void => {
+    visit.memory = emptyMemory()
+    visit.owner = undefined
+    visit.go({ name: 'code' })
+  }
   return [
-    own?.sent !== undefined &&
-      element(
-        'div',
-        { class: 'panel' },
-        element('h2', {}, texts.notArrived),
-        element('p', {}, texts.notArrivedHelp),
-      ),
-    (hasVoted || isInterrupted) &&
-      element(
-        'div',
-        { class: 'panel' },
-        element('p', {}, hasVoted ? texts.votedHere : element('strong', {}, texts.notYet)),
-        isInterrupted && element('p', {}, texts.interrupted),
+    ...(own === undefined ? unclaimedPanels(visit) : ownPanels(visit, own)),
+    visit.memory.isInterrupted === true &&
+      ownBallot(visit)?.sent === undefined &&
+      panel(
+        ownBallot(visit)?.arrived === undefined && element('p', {}, element('strong', {}, texts.notYet)),
+        element('p', {}, texts.interrupted),
       ),
     element('p', { class: 'lead' }, texts.until(until)),
     element('p', {}, need),
@@ -140,8 +144,44 @@ function openState(visit: Visit, until: string): readonly Child[] {
         id: 'start',
         class: hasVoted && 'secondary',
       }),
+      (hasVoted || code !== undefined) && button(texts.otherCode, beginAfresh, { class: 'plain' }),
     ),
     more,
+  ]
+}
+
+const panel = (...content: readonly Child[]): HTMLElement => element('div', { class: 'panel' }, ...content)
+
+/** Whether the voter came with the link of a code, while this device has the key of another voter. */
+function hasOtherLink({ election, enrolment, memory }: Visit): boolean {
+  if (election?.phase !== 'open' || !memory.isFromLink) return false
+  const key = enrolment?.voting().code
+  return key !== undefined && plainCode(key) !== plainCode(memory.typed)
+}
+
+/** What became of the ballots that this voter cast on this device. */
+function ownPanels({ texts }: Visit, { sent, arrived }: OwnBallot): readonly Child[] {
+  const { notArrived, notArrivedHelp, votedHere } = texts()
+  return [
+    sent !== undefined && panel(element('h2', {}, notArrived), element('p', {}, notArrivedHelp)),
+    arrived !== undefined && panel(element('p', {}, votedHere)),
+  ]
+}
+
+/** What became of ballots on this device if the page cannot tell whether they are this voter's. */
+function unclaimedPanels(visit: Visit): readonly Child[] {
+  const { notArrivedHere, somebodyVoted, thatWasMe } = visit.texts()
+  const { uuid } = electionOf(visit)
+  const { ownBallots, owner } = visit
+  const stored = ownBallots.of(uuid, owner) ?? ownBallots.of(uuid, UNKNOWN_OWNER)
+  const claim = (): void => {
+    visit.owner = stored?.owner ?? UNKNOWN_OWNER
+    visit.go({ name: 'done' })
+  }
+  return [
+    stored?.sent !== undefined && panel(element('p', {}, notArrivedHere)),
+    stored?.arrived !== undefined &&
+      panel(element('p', {}, somebodyVoted), element('p', {}, button(thatWasMe, claim, { class: 'plain' }))),
   ]
 }
 

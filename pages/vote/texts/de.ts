@@ -23,6 +23,10 @@ export const TEXTS: Texts = {
   againUntilEnd: 'Bis zum Ende können Sie Ihre Stimme ändern. Es zählt nur Ihr letzter Stimmzettel.',
   start: 'Beginnen',
   votedHere: 'Sie haben auf diesem Gerät abgestimmt, und Ihr Stimmzettel ist angekommen.',
+  somebodyVoted:
+    'Auf diesem Gerät hat jemand abgestimmt. Wenn Sie das nicht waren, beginnen Sie mit Ihrem eigenen Zugangscode.',
+  thatWasMe: 'Das war ich: meine Quittung zeigen',
+  otherCode: 'Mit einem anderen Zugangscode abstimmen',
   interrupted:
     'Diese Seite wurde neu geladen. Sie speichert keine Auswahl, deshalb ist weg, was Sie noch nicht abgegeben hatten.',
   showReceipt: 'Meine Quittung zeigen',
@@ -104,8 +108,8 @@ export const TEXTS: Texts = {
   notYet: 'Sie haben noch nicht abgestimmt.',
   cast: 'Meinen Stimmzettel abgeben',
   replaces: 'Dieser Stimmzettel ersetzt den, den Sie zuvor abgegeben haben.',
-  secret:
-    'Dieses Gerät verschlüsselt Ihre Auswahl, bevor es sie sendet. Deshalb kann niemand sonst sie lesen.',
+  secret: 'Dieses Gerät verschlüsselt Ihre Auswahl, bevor es sie sendet.',
+  custodyUnknown: 'Diese Seite konnte nicht feststellen, wer die Stimmzettel entschlüsseln kann.',
 
   test: 'Dieses Gerät testen',
   testWhy:
@@ -150,6 +154,8 @@ export const TEXTS: Texts = {
   notArrived: 'Ihr letzter Stimmzettel ist nicht angekommen',
   notArrivedHelp:
     'Diese Seite wurde geschlossen, bevor Ihr Stimmzettel ankam. Stimmen Sie mit dem Code aus Ihrem Brief erneut ab. Es zählt nur ein Stimmzettel von Ihnen.',
+  notArrivedHere:
+    'Der letzte Stimmzettel von diesem Gerät ist nicht angekommen. Wenn es Ihrer war, stimmen Sie noch einmal ab.',
   voteAgain: 'Erneut abstimmen',
 
   done: 'Sie haben abgestimmt',
@@ -166,10 +172,14 @@ export const TEXTS: Texts = {
   later: 'Wie es weitergeht',
   changeUntil: (time) =>
     `Sie können Ihre Stimme ändern bis ${time}. Dazu brauchen Sie wieder Ihren Zugangscode.`,
+  againIsSeen:
+    'Wer Ihren Zugangscode oder Ihre Quittung gesehen hat, kann herausfinden, ob Sie noch einmal abstimmen, hier oder auf Papier. Was Sie wählen, zeigt das nicht.',
   resultAfter: 'Das Ergebnis kommt nach dem Ende der Abstimmung, auf dieser Seite.',
   shared: 'Benutzen auch andere dieses Gerät?',
   sharedHelp:
     'Dieser Browser bewahrt die Quittung auf, damit Sie zu ihr zurückkommen können. Sie zeigt, dass hier jemand abgestimmt hat, aber nicht wie.',
+  linkStays:
+    'Ein Link mit Ihrem Zugangscode bleibt im Verlauf des Browsers, und wer ihn öffnet, kann an Ihrer Stelle abstimmen. Wenn auch andere dieses Gerät benutzen, löschen Sie nach der Stimmabgabe den Verlauf. Tippen Sie den Code nächstes Mal in einem privaten Fenster ein.',
   remove: 'Quittung von diesem Gerät löschen',
   removed: 'Die Quittung wurde von diesem Gerät gelöscht.',
 

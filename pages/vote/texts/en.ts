@@ -22,6 +22,9 @@ export const TEXTS = {
   againUntilEnd: 'You can change your vote until the end. Only your last ballot counts.',
   start: 'Start',
   votedHere: 'You have voted on this device, and your ballot has arrived.',
+  somebodyVoted: 'Somebody has voted on this device. If it was not you, start with your own voting code.',
+  thatWasMe: 'That was me: show my receipt',
+  otherCode: 'Vote with another voting code',
   interrupted: 'This page was loaded again. It stores no choices, so those that you had not cast are gone.',
   showReceipt: 'Show my receipt',
   change: 'Change my vote',
@@ -111,7 +114,8 @@ export const TEXTS = {
   notYet: 'You have not voted yet.',
   cast: 'Cast my ballot',
   replaces: 'This ballot will replace the one that you cast before.',
-  secret: 'This device encrypts your choices before it sends them, so nobody else can read them.',
+  secret: 'This device encrypts your choices before it sends them.',
+  custodyUnknown: 'This page could not find out who can decrypt the ballots.',
 
   // ---- test of the device ----
   test: 'Test this device',
@@ -153,6 +157,7 @@ export const TEXTS = {
   notArrived: 'Your last ballot has not arrived',
   notArrivedHelp:
     'This page was closed before your ballot arrived. Vote again with the code from your letter. Only one ballot of yours will count.',
+  notArrivedHere: 'The last ballot from this device has not arrived. If it was yours, vote again.',
   voteAgain: 'Vote again',
 
   // ---- you have voted ----
@@ -169,10 +174,14 @@ export const TEXTS = {
   arrived: 'Arrived',
   later: 'What happens next',
   changeUntil: (time: string) => `You can change your vote until ${time}. You need your voting code again.`,
+  againIsSeen:
+    'Anybody who has seen your voting code or your receipt can find out whether you vote again, here or on paper. This does not show them what you choose.',
   resultAfter: 'The result comes after the end of the vote, on this page.',
   shared: 'Do others use this device?',
   sharedHelp:
     'This browser keeps the receipt, so that you can come back to it. It shows that somebody has voted here, but not what they chose.',
+  linkStays:
+    'A link with your voting code stays in the browser’s history, and anybody who opens it can vote in your place. If others use this device, delete the history after you have voted. Next time, type the code in a private window.',
   remove: 'Remove the receipt from this device',
   removed: 'The receipt was removed from this device.',
 

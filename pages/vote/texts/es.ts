@@ -23,6 +23,10 @@ export const TEXTS: Texts = {
   againUntilEnd: 'Puede cambiar su voto hasta el final. Solo cuenta su última papeleta.',
   start: 'Empezar',
   votedHere: 'Usted ha votado en este dispositivo, y su papeleta ha llegado.',
+  somebodyVoted:
+    'Alguien ha votado en este dispositivo. Si no fue usted, empiece con su propio código de votación.',
+  thatWasMe: 'Fui yo: ver mi recibo',
+  otherCode: 'Votar con otro código de votación',
   interrupted:
     'Esta página se ha vuelto a cargar. No guarda ninguna elección, así que se ha perdido lo que aún no había emitido.',
   showReceipt: 'Ver mi recibo',
@@ -102,7 +106,8 @@ export const TEXTS: Texts = {
   notYet: 'Todavía no ha votado.',
   cast: 'Emitir mi papeleta',
   replaces: 'Esta papeleta sustituirá a la que emitió antes.',
-  secret: 'Este dispositivo cifra lo que ha elegido antes de enviarlo, así que nadie más puede leerlo.',
+  secret: 'Este dispositivo cifra lo que ha elegido antes de enviarlo.',
+  custodyUnknown: 'Esta página no ha podido averiguar quién puede descifrar las papeletas.',
 
   test: 'Probar este dispositivo',
   testWhy:
@@ -143,6 +148,7 @@ export const TEXTS: Texts = {
   notArrived: 'Su última papeleta no ha llegado',
   notArrivedHelp:
     'Esta página se cerró antes de que llegara su papeleta. Vote de nuevo con el código de su carta. Solo contará una papeleta suya.',
+  notArrivedHere: 'La última papeleta de este dispositivo no ha llegado. Si era la suya, vote de nuevo.',
   voteAgain: 'Votar de nuevo',
 
   done: 'Usted ha votado',
@@ -159,10 +165,14 @@ export const TEXTS: Texts = {
   later: 'Qué pasa ahora',
   changeUntil: (time) =>
     `Puede cambiar su voto hasta el ${time}. Para eso necesita de nuevo su código de votación.`,
+  againIsSeen:
+    'Quien haya visto su código de votación o su recibo puede averiguar si vota de nuevo, aquí o en papel. Eso no le muestra lo que usted elige.',
   resultAfter: 'El resultado llega después del final de la votación, en esta página.',
   shared: '¿Usan otras personas este dispositivo?',
   sharedHelp:
     'Este navegador conserva el recibo para que pueda volver a él. Muestra que alguien ha votado aquí, pero no lo que ha elegido.',
+  linkStays:
+    'Un enlace con su código de votación queda en el historial del navegador, y quien lo abra puede votar en su lugar. Si otras personas usan este dispositivo, borre el historial después de votar. La próxima vez, escriba el código en una ventana privada.',
   remove: 'Quitar el recibo de este dispositivo',
   removed: 'El recibo se ha quitado de este dispositivo.',
 

@@ -23,6 +23,10 @@ export const TEXTS: Texts = {
   againUntilEnd: 'Vous pouvez changer votre vote jusqu’à la fin. Seul votre dernier bulletin compte.',
   start: 'Commencer',
   votedHere: 'Vous avez voté sur cet appareil, et votre bulletin est arrivé.',
+  somebodyVoted:
+    'Quelqu’un a voté sur cet appareil. Si ce n’était pas vous, commencez avec votre propre code de vote.',
+  thatWasMe: 'C’était moi : voir mon reçu',
+  otherCode: 'Voter avec un autre code de vote',
   interrupted:
     'Cette page a été rechargée. Elle ne garde aucun choix : ceux que vous n’aviez pas encore déposés sont perdus.',
   showReceipt: 'Voir mon reçu',
@@ -108,7 +112,8 @@ export const TEXTS: Texts = {
   notYet: 'Vous n’avez pas encore voté.',
   cast: 'Déposer mon bulletin',
   replaces: 'Ce bulletin remplacera celui que vous avez déposé avant.',
-  secret: 'Cet appareil chiffre vos choix avant de les envoyer. Personne d’autre ne peut donc les lire.',
+  secret: 'Cet appareil chiffre vos choix avant de les envoyer.',
+  custodyUnknown: 'Cette page n’a pas pu savoir qui peut déchiffrer les bulletins.',
 
   test: 'Tester cet appareil',
   testWhy:
@@ -151,6 +156,8 @@ export const TEXTS: Texts = {
   notArrived: 'Votre dernier bulletin n’est pas arrivé',
   notArrivedHelp:
     'Cette page a été fermée avant l’arrivée de votre bulletin. Votez à nouveau avec le code de votre lettre. Un seul bulletin de votre part comptera.',
+  notArrivedHere:
+    'Le dernier bulletin de cet appareil n’est pas arrivé. Si c’était le vôtre, votez de nouveau.',
   voteAgain: 'Voter à nouveau',
 
   done: 'Vous avez voté',
@@ -167,10 +174,14 @@ export const TEXTS: Texts = {
   later: 'Et maintenant',
   changeUntil: (time) =>
     `Vous pouvez changer votre vote jusqu’au ${time}. Il vous faudra à nouveau votre code de vote.`,
+  againIsSeen:
+    'Toute personne qui a vu votre code de vote ou votre reçu peut savoir si vous votez de nouveau, ici ou sur papier. Cela ne lui montre pas ce que vous choisissez.',
   resultAfter: 'Le résultat viendra après la fin du vote, sur cette page.',
   shared: 'D’autres personnes utilisent-elles cet appareil ?',
   sharedHelp:
     'Ce navigateur garde le reçu, pour que vous puissiez y revenir. Il montre que quelqu’un a voté ici, mais pas ce que cette personne a choisi.',
+  linkStays:
+    'Un lien avec votre code de vote reste dans l’historique du navigateur, et toute personne qui l’ouvre peut voter à votre place. Si d’autres utilisent cet appareil, effacez l’historique après avoir voté. La prochaine fois, tapez le code dans une fenêtre privée.',
   remove: 'Supprimer le reçu de cet appareil',
   removed: 'Le reçu a été supprimé de cet appareil.',
 

@@ -2,7 +2,15 @@
 import assert from 'node:assert/strict'
 import { LANGUAGES } from '../../../pages/parts/languages.ts'
 
-const FOLDERS = ['parts', 'vote', 'vote/enrolment', 'vote/kinds', 'results', 'results/counting']
+const FOLDERS = [
+  'parts',
+  'parts/custody',
+  'vote',
+  'vote/enrolment',
+  'vote/kinds',
+  'results',
+  'results/counting',
+]
 
 /** Arguments for texts that are functions: what they say must contain each time and name that comes in. */
 const MARK = '¤'

@@ -79,5 +79,8 @@ export const TEXTS: CountTexts = {
   numbersGiven: 'Wie viele Stimmzettel welcher Antwort welche Zahl geben',
   over: (number) => `über ${number}`,
 
-  onPaper: 'Rangfolgen und Noten auf Papier sind hier nicht enthalten. Sie werden gesondert ausgezählt.',
+  onPaper:
+    'Aus diesen Stimmzetteln allein ergibt sich kein Gewinner. Es wurde auch auf Papier abgestimmt, und diese Rangfolgen und Noten müssen zusammen mit den elektronischen ausgezählt werden.',
+  paperUnknown:
+    'Diese Auszählung enthält nur die elektronischen Stimmzettel. Wenn auch auf Papier abgestimmt wurde, entscheidet sie nicht, wer gewinnt.',
 }

@@ -77,5 +77,8 @@ export const TEXTS: CountTexts = {
   numbersGiven: 'Cuántas papeletas dan qué número a cada respuesta',
   over: (number) => `más de ${number}`,
 
-  onPaper: 'Los órdenes y las calificaciones en papel no están en este recuento. Se cuentan aparte.',
+  onPaper:
+    'Estas papeletas por sí solas no dan ningún ganador. También se votó en papel, y esos órdenes y calificaciones deben contarse junto con los electrónicos.',
+  paperUnknown:
+    'Este recuento solo tiene las papeletas electrónicas. Si también se votó en papel, no decide quién gana.',
 }

@@ -79,5 +79,8 @@ export const TEXTS: CountTexts = {
   numbersGiven: 'Combien de bulletins donnent quel nombre à chaque réponse',
   over: (number) => `plus de ${number}`,
 
-  onPaper: 'Les classements et les mentions sur papier ne sont pas inclus ici. Ils sont comptés à part.',
+  onPaper:
+    'Ces bulletins seuls ne désignent aucun gagnant. Des personnes ont aussi voté sur papier, et leurs classements et mentions doivent être comptés avec les bulletins électroniques.',
+  paperUnknown:
+    'Ce décompte ne comprend que les bulletins électroniques. Si des personnes ont aussi voté sur papier, il ne décide pas qui gagne.',
 }

@@ -23,7 +23,7 @@ export const TEXTS = {
   answersPublic:
     'After the vote, what each ballot says here is published without names, so somebody who asked you for something unusual could recognise it.',
   secrecy:
-    'This device encrypts your choices before it sends them. After the vote, rankings, grades and points are published, but nobody can see whose they are.',
+    'This device encrypts your choices before it sends them. After the vote, the rankings, grades and points of each ballot are published, without names.',
 
   // ---- lists ----
   list: 'Choose one list, then at least one of its candidates.',

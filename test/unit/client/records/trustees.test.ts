@@ -148,7 +148,7 @@ describe('what an election waits for, in words', () => {
     })
     assert.match(
       electionText(read, foundersOf(chain)),
-      /trustee 1 +left out: trustee 1 published no certificate/,
+      /“trustee 1” +left out: trustee 1 published no certificate/,
     )
   })
 

@@ -1,0 +1,50 @@
+/** Puts the custody of an election's key into sentences. */
+import type { Custody, KeyHolder } from '../api.ts'
+import { type CustodyWords, ENGLISH_CUSTODY } from './texts.ts'
+
+/** What people must know before they publish a draft, sign its roll, or vote. */
+export interface CustodyLines {
+  /** The ways in which one party could read every ballot. */
+  readonly dangers: readonly string[]
+  readonly facts: readonly string[]
+}
+
+/** Names a trustee. A name that the network has not certified never stands without its mark. */
+export function holderText({ name, standing }: KeyHolder, words: CustodyWords = ENGLISH_CUSTODY): string {
+  return standing === 'network' ? words.name(name) : words.texts[standing](words.name(name))
+}
+
+/** Says who can decrypt, who decides on the roll, and which names in the draft are only claims. */
+export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUSTODY): CustodyLines {
+  const { texts, all, name } = words
+  const { mandatory, members, alone, registrars, claimedAdministrator, claimedCredentialAuthority } = custody
+  const aloneNames = all(alone.map((holder) => holderText(holder, words)))
+  const hasOutside = [...mandatory, ...members].some(({ standing }) => standing === 'outside')
+  const registrarNames = all(registrars.map(name))
+  const dangers = [
+    alone.length > 0 && (alone.length === 1 ? texts.alone : texts.eachAlone)(aloneNames),
+    custody.outsideSuffice && texts.outsideSuffice,
+  ]
+  const facts = [
+    alone.length === 0 && ruleText(custody, words),
+    alone.length === 0 && texts.together,
+    hasOutside && texts.someOutside,
+    texts.revealed,
+    custody.registrarThreshold === 1 && texts.oneRegistrar(registrarNames),
+    claimedAdministrator !== undefined && texts.claimedAdministrator(name(claimedAdministrator)),
+    claimedCredentialAuthority !== undefined &&
+      texts.claimedAuthority(name(claimedCredentialAuthority), registrarNames),
+  ]
+  return { dangers: dangers.filter((line) => line !== false), facts: facts.filter((line) => line !== false) }
+}
+
+function ruleText({ mandatory, members, threshold }: Custody, words: CustodyWords): string {
+  const { texts, number } = words
+  const names = (holders: readonly KeyHolder[]): string =>
+    words.all(holders.map((one) => holderText(one, words)))
+  if (threshold >= members.length) return texts.all(names([...mandatory, ...members]))
+  const [needed, all] = [number(threshold), number(members.length)]
+  return mandatory.length === 0
+    ? texts.any(needed, all, names(members))
+    : texts.both(names(mandatory), needed, all, names(members))
+}

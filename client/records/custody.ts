@@ -1,0 +1,85 @@
+/**
+ * Finds out who can really decrypt an election, and who decides on its roll. The administrator writes every name in a
+ * draft, so only keys are compared with the certified holders of the network's offices.
+ */
+import { equalBytes, toHex } from '../../base/index.ts'
+import {
+  allTrustees,
+  type Ceremony,
+  type ElectionDraft,
+  memberNumber,
+  type Party,
+} from '../../ledger/index.ts'
+import type { Custody, KeyHolder } from '../api.ts'
+import type { CertifiedGenesis } from '../types.ts'
+
+/** An election, or a draft that is not published yet. */
+export interface Drafted {
+  readonly record: { readonly draft: ElectionDraft; readonly administrator?: Uint8Array | undefined }
+  /** Without it, no trustee is left out. */
+  readonly ceremony?: Ceremony | undefined
+}
+
+/** The certified holders of offices. */
+export type Offices = Pick<CertifiedGenesis, 'next' | 'nameOf'>
+
+/** Says who holds the key of an election, and which of them can decrypt without the others. */
+export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Custody {
+  const { draft, administrator } = record
+  const mandatoryCount = draft.mandatoryTrustees.length
+  const holders = allTrustees(draft).map((party) => keyHolder(party, offices))
+  const mandatory = holders.slice(0, mandatoryCount)
+  const members = holders.filter(
+    (_, place) =>
+      place >= mandatoryCount && (ceremony === undefined || memberNumber(ceremony, place) !== undefined),
+  )
+  const threshold = draft.trusteeThreshold
+  const suffice = (isOne: (holder: KeyHolder) => boolean): boolean =>
+    mandatory.every(isOne) && members.filter(isOne).length >= threshold
+  // An institution that has changed its key can have several places in a draft.
+  const distinct = [...mandatory, ...members].filter(
+    (holder, i, all) => all.findIndex((other) => isSameHolder(holder, other)) === i,
+  )
+  const nameOf = (office: 'administrator' | 'registrar', key: Uint8Array): string =>
+    offices.nameOf(office, key) ?? toHex(key).slice(0, 16)
+  const registrars = draft.registrars.map((key) => nameOf('registrar', key))
+  const signer = administrator && nameOf('administrator', administrator)
+  const { administratorName = '', credentialAuthorityName = '' } = draft
+  return {
+    mandatory,
+    members,
+    threshold,
+    alone: distinct.filter((holder) => suffice((other) => isSameHolder(holder, other))),
+    outsideSuffice: suffice(({ standing }) => standing === 'outside'),
+    registrars,
+    registrarThreshold: draft.registrarThreshold,
+    ...(signer !== undefined && { administrator: signer }),
+    ...(!['', signer].includes(administratorName) && { claimedAdministrator: plain(administratorName) }),
+    ...(!['', ...registrars].includes(credentialAuthorityName) && {
+      claimedCredentialAuthority: plain(credentialAuthorityName),
+    }),
+  }
+}
+
+/** Identifies a trustee of a draft by its key. A trustee of the network gets its certified name, not the draft's. */
+export function keyHolder({ name, publicKey }: Party, offices: Offices): KeyHolder {
+  const certified = offices.nameOf('trustee', publicKey)
+  const key = toHex(publicKey)
+  if (certified === undefined) return { name: plain(name), publicKey: key, standing: 'outside' }
+  const isCurrent = offices.next.trustees.some((one) => equalBytes(one.publicKey, publicKey))
+  return { name: certified, publicKey: key, standing: isCurrent ? 'network' : 'former' }
+}
+
+function isSameHolder(a: KeyHolder, b: KeyHolder): boolean {
+  if (a.standing === 'outside' || b.standing === 'outside') return a.publicKey === b.publicKey
+  return a.name === b.name
+}
+
+/** Maximum number of characters of a name that the administrator chose, so that it cannot push its mark out of sight. */
+const NAME_MAX = 64
+
+/** Removes line breaks, changes of direction and quotation marks, with which a name could hide the words around it. */
+function plain(name: string): string {
+  const characters = [...name.replace(/[\p{C}\p{Z}"“”„‟«»「」＂″]+/gu, ' ').trim()]
+  return characters.length > NAME_MAX ? `${characters.slice(0, NAME_MAX).join('')}…` : characters.join('')
+}

@@ -1,0 +1,76 @@
+/** Several voters use one browser, one after the other. */
+import assert from 'node:assert/strict'
+import type { Page } from 'playwright-core'
+import { letterLink } from '../../../client/index.ts'
+import { atHeading } from './screen.ts'
+import { aBrowser, onStage, type Stage, toCheck } from './stage.ts'
+
+const START = { name: 'Start', exact: true }
+const textOf = (page: Page): Promise<string> => page.locator('main').innerText()
+
+describe('a device that voters share', function () {
+  this.timeout(180_000)
+  let stage: Stage
+  onStage((started) => {
+    stage = started
+  })
+  const linkOf = (code: string): string => letterLink(stage.town.pages[0]!, stage.open.uuid, code)
+
+  /** Returns the tracking number. */
+  async function vote(page: Page, code: string): Promise<string> {
+    await toCheck(page, stage, code)
+    await page.getByText('alone could read every ballot: node-1').waitFor()
+    await page.getByRole('button', { name: 'Cast my ballot' }).click()
+    await atHeading(page, 'You have voted')
+    return page.locator('.facts .exact').innerText()
+  }
+
+  it('starts afresh for the link of another voter, and keeps the receipt of each', async () => {
+    const { page } = await aBrowser(stage)
+    const [ada, ben] = [stage.code(), stage.code()]
+    const first = await vote(page, ada)
+    await page.goto(linkOf(ben))
+    await page.getByRole('button', START).waitFor()
+    assert.doesNotMatch(await textOf(page), /voted|receipt/)
+    await page.goBack()
+    await page.getByRole('button', START).waitFor()
+    assert.notEqual(await vote(page, ben), first)
+    await page.goto(linkOf(ada))
+    await page.getByRole('button', { name: 'Show my receipt' }).click()
+    await page.getByText(first).waitFor()
+    await page.context().close()
+  })
+
+  it('does not tell a voter without a link that they have voted', async () => {
+    const { page } = await aBrowser(stage)
+    await vote(page, stage.code())
+    const next = await page.context().newPage()
+    await next.goto(stage.town.pages[0]!)
+    await next.getByText('Somebody has voted on this device').waitFor()
+    assert.doesNotMatch(await textOf(next), /You have voted/)
+    await page.context().close()
+  })
+
+  it('still opens a receipt that was stored without its owner', async () => {
+    const { page } = await aBrowser(stage)
+    const stored = [{ election: stage.open.uuid, arrived: { tracker: 'EarlierTracker', time: 1 } }]
+    await page.addInitScript((text) => localStorage.setItem('psephos-receipts', text), JSON.stringify(stored))
+    await page.goto(linkOf(stage.code()))
+    await page.getByRole('button', { name: 'That was me' }).click()
+    await page.getByText('EarlierTracker').waitFor()
+    await page.context().close()
+  })
+
+  it("takes the code of a link instead of another voter's key, and says that the link stays in the history", async () => {
+    const { page } = await aBrowser(stage)
+    const key = { election: stage.open.uuid, code: stage.code(), nonce: '', entry: '', hidesWhoVotes: false }
+    const stored = JSON.stringify([{ ...key, desks: [], receipts: [{}] }])
+    await page.addInitScript((text) => localStorage.setItem('psephos-keys', text), stored)
+    const code = stage.code()
+    await page.goto(linkOf(code))
+    await page.getByRole('button', START).click()
+    assert.equal(await page.getByLabel('Your voting code').inputValue(), code)
+    await page.getByText('stays in the browser’s history').waitFor()
+    await page.context().close()
+  })
+})

@@ -1,0 +1,81 @@
+/** What commands, reports and notices say of a ranking in which some people voted on paper. */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { recordFigures } from '../../../client/index.ts'
+import { noticeText } from '../../../desk/afterwards/tables.ts'
+import { TEXTS } from '../../../desk/texts/en.ts'
+import { withChainCommands } from '../../support/chain-commands.ts'
+import {
+  aChain,
+  aGenesis,
+  anOpenElection,
+  aPaperCount,
+  aStrike,
+  cast,
+  closeElection,
+  extend,
+  recordOf,
+  type TestChain,
+} from '../../support/ledger-builders.ts'
+import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../../support/mixing-builders.ts'
+
+const NAMES_WINNERS = /Winners?:|elected in|Enough votes for a seat|More ballots prefer/
+const NAMES_NONE = /No winner can be named from these ballots alone/
+
+/** One of four voters ranks electronically, and two on paper. */
+function aRankingWithPaper(): { readonly chain: TestChain; readonly uuid: string } {
+  const chain = aChain(aGenesis({ protocolVersion: 2 }))
+  const uuid = anOpenElection(chain, { voters: 4, draft: { questions: ALL_TYPES.slice(2) } })
+  const registrars = ['registrar 1', 'registrar 2']
+  extend(chain, [cast(anAnyBallot(chain, uuid, 0, [[1, 2, 3]]))])
+  extend(
+    chain,
+    registrars.map((name) => aStrike(chain, uuid, name, [1, 2])),
+  )
+  closeElection(chain, uuid)
+  while (recordOf(chain, uuid).phase === 'sorting') extend(chain, [])
+  for (const publish of [aShuffle, aLongDecryption])
+    for (const name of ['validator 1', 'validator 2'])
+      for (const part of publish(chain, uuid, name)) extend(chain, [part])
+  extend(
+    chain,
+    registrars.map((name) => aPaperCount(chain, uuid, name, { ballots: 2, counts: [[]] })),
+  )
+  return { chain, uuid }
+}
+
+describe('a ranking with paper ballots', function () {
+  this.timeout(60_000)
+  let made: ReturnType<typeof aRankingWithPaper>
+  before(() => {
+    made = aRankingWithPaper()
+  })
+
+  it('has no winners in commands and reports, and a turnout with the voters on paper', async () => {
+    const { chain, uuid } = made
+    await withChainCommands(chain, async ({ run, path }) => {
+      const result = (await run('election', 'result', uuid, '--save', path('result.csv'))).stdout
+      await run('records', uuid, '--html', path('report.html'))
+      const files = ['result.csv', 'report.html'].map((name) => readFileSync(path(name), 'utf8'))
+      for (const text of [result, (await run('election', 'show', uuid)).stdout, ...files]) {
+        assert.doesNotMatch(text, NAMES_WINNERS)
+        assert.match(text, NAMES_NONE)
+      }
+      assert.match(result, /3 of 4 voters voted: 2 on paper, and 1 electronically/)
+    })
+  })
+
+  it('tells programs that the winners lack the paper ballots', async () => {
+    await withChainCommands(made.chain, async ({ run }) => {
+      const { counts } = JSON.parse((await run('election', 'result', made.uuid, '--json')).stdout)
+      assert.deepEqual([counts[0].winners, counts[0].lacksPaperBallots], [['Red'], true])
+    })
+  })
+
+  it('has a notice that names no winners, and promises no secrecy to its one electronic voter', async () => {
+    const notice = await noticeText(TEXTS, recordFigures(recordOf(made.chain, made.uuid)), 'today')
+    assert.doesNotMatch(notice, NAMES_WINNERS)
+    assert.match(notice, NAMES_NONE)
+    assert.doesNotMatch(notice, /Nobody can see/)
+  })
+})

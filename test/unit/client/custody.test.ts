@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict'
+import { custodyLines } from '../../../client/custody/index.ts'
+import { type Custody, certifiedGenesis, custodyOf } from '../../../client/index.ts'
+import type { Amendment, Party } from '../../../ledger/index.ts'
+import { aDraft, aGenesis, aTrustee, keyOf } from '../../support/ledger-builders.ts'
+
+const [A, B, C, X, Y] = ['A', 'B', 'C', 'X', 'Y'].map(aTrustee) as [Party, Party, Party, Party, Party]
+const NEW_C = { name: 'C', publicKey: keyOf('new key of C') }
+const change = { office: 'trustee', leaving: C.publicKey, joining: { ...NEW_C, addresses: [] } } as const
+const amendments: readonly Amendment[] = [
+  { measure: { kind: 'offices', changes: [change], from: 10 }, decided: 5, isAccepted: true },
+]
+const offices = certifiedGenesis(aGenesis({ trustees: [A, B, C] }), { amendments, height: 20, time: 0 })
+
+const custody = (
+  mandatoryTrustees: readonly Party[],
+  trustees: readonly Party[],
+  trusteeThreshold: number,
+): Custody =>
+  custodyOf({ record: { draft: aDraft({ mandatoryTrustees, trustees, trusteeThreshold }) } }, offices)
+const aloneIn = ({ alone }: Custody): readonly string[] => alone.map(({ name }) => name)
+
+describe('the custody of a key', () => {
+  it('tells present, former and outside trustees apart by their keys', () => {
+    const { members } = custody([], [A, C, { ...X, name: 'B' }], 2)
+    assert.deepEqual(
+      members.map(({ standing }) => standing),
+      ['network', 'former', 'outside'],
+    )
+  })
+
+  it('names each trustee that can decrypt alone', () => {
+    assert.deepEqual(aloneIn(custody([A], [], 0)), ['A'])
+    assert.deepEqual(aloneIn(custody([], [A, B], 1)), ['A', 'B'])
+    assert.deepEqual(aloneIn(custody([A], [B, X], 1)), [])
+  })
+
+  it('counts the old and the new key of an institution as one holder', () => {
+    assert.deepEqual(aloneIn(custody([], [A, C, NEW_C], 2)), ['C'])
+  })
+
+  it('says that outside trustees suffice only if no trustee of the network is needed', () => {
+    assert.equal(custody([], [A, B, X, Y], 2).outsideSuffice, true)
+    assert.equal(custody([], [A, B, X, Y], 3).outsideSuffice, false)
+    assert.equal(custody([A], [X, Y], 2).outsideSuffice, false)
+    assert.equal(custody([X], [A, B], 1).outsideSuffice, false)
+  })
+
+  it('puts a threshold into words', () => {
+    const { dangers, facts } = custodyLines(custody([X], [A, B, NEW_C], 2))
+    assert.deepEqual(dangers, [])
+    assert.equal(
+      facts[0],
+      'To decrypt, it takes outside trustee “X”, and any 2 of these 3 trustees: A, B, C.',
+    )
+  })
+})

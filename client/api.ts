@@ -1,8 +1,10 @@
 /**
  * The interfaces and plain data of `psephos/client`. They use no types of other packages. All times are milliseconds since 1970, by the validators' clocks.
  */
+import type { Custody } from './custody/types.ts'
 import type { LogInVoter } from './enrolment/types.ts'
 
+export type * from './custody/types.ts'
 export type * from './enrolment/messages.ts'
 export type * from './enrolment/types.ts'
 
@@ -126,38 +128,6 @@ export interface Election extends ReadAt {
   readonly poll?: string
   /** The id of the election for whose roll it exchanges credentials. Nobody votes in an exchange. */
   readonly exchangeFor?: string
-}
-
-/** A trustee of an election, identified by its key. */
-export interface KeyHolder {
-  /** The name that the network certified for the key. For an outside trustee, the name that the administrator chose. */
-  readonly name: string
-  /** Hexadecimal. */
-  readonly publicKey: string
-  /** Whether the key belongs to a trustee of the network, belonged to one earlier, or never did. */
-  readonly standing: 'network' | 'former' | 'outside'
-}
-
-/** Who can decrypt an election, and who decides on its roll. */
-export interface Custody {
-  /** Trustees that are always needed. */
-  readonly mandatory: readonly KeyHolder[]
-  /** Trustees of which `threshold` are needed as well. Those that were left out of the key ceremony are missing. */
-  readonly members: readonly KeyHolder[]
-  readonly threshold: number
-  /** Trustees of which each can decrypt without any other. */
-  readonly alone: readonly KeyHolder[]
-  /** Whether the outside trustees can decrypt without the others. One person may hold all their keys. */
-  readonly outsideSuffice: boolean
-  /** The certified names of the election's registrars. */
-  readonly registrars: readonly string[]
-  readonly registrarThreshold: number
-  /** The certified name of the administrator who signed the draft. */
-  readonly administrator?: string
-  /** The name that the draft gives its administrator, if it is not the certified one. */
-  readonly claimedAdministrator?: string
-  /** The name that the draft gives its credential authority, if it is not that of one of its registrars. */
-  readonly claimedCredentialAuthority?: string
 }
 
 /** One electorate of a poll: an election with its own voters and its own result. */

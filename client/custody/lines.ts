@@ -1,6 +1,7 @@
 /** Puts the custody of an election's key into sentences. */
-import type { Custody, KeyHolder } from '../api.ts'
+
 import { type CustodyWords, ENGLISH_CUSTODY } from './texts.ts'
+import type { Custody, KeyHolder } from './types.ts'
 
 /** What people must know before they publish a draft, sign its roll, or vote. */
 export interface CustodyLines {

@@ -11,6 +11,11 @@ export const CUSTODY_OTHERS: Translations<CustodyTexts> = {
   ru: () => import('./texts/ru.ts'),
 }
 
+/** Loads the texts of one language. */
+export async function custodyTexts(language: Language): Promise<CustodyTexts> {
+  return (await (language === 'en' ? import('./texts/en.ts') : CUSTODY_OTHERS[language]())).TEXTS
+}
+
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/
 
 /** Returns the texts with the ways in which their language writes numbers and names. */

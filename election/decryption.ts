@@ -2,7 +2,7 @@
  * Partial decryptions (specification 4.20). A trustee with private key x publishes alpha^x for every ciphertext of the tally, each with a
  * proof that x belongs to its public key. A refusal names the place of the fault, and the key identifies the trustee (T19).
  */
-import { assert, ok, type Refusal, type Result, toHex } from '../base/index.ts'
+import { assert, ok, type Refusal, type Result, remembered, toHex } from '../base/index.ts'
 import {
   arithmetic,
   decodePoint,
@@ -75,6 +75,11 @@ export function verifyPartialDecryption(
   return first === undefined ? ok(undefined) : { ok: false, error: first }
 }
 
+/** The encoded alphas of a tally, one after the other. All proofs of all trustees need them. */
+export const encodedAlphas: (tally: EncryptedTally) => Uint8Array = remembered((tally: EncryptedTally) =>
+  encodePoints(tally.ciphertexts.flatMap((row) => row.map(({ alpha }) => alpha))),
+)
+
 /** Ciphertexts whose proofs are verified together, because they share an inversion. */
 const VERIFIED_AT_ONCE = 256
 
@@ -96,9 +101,8 @@ export function* decryptionProblems(
   }
   const text = decryptionText(election, publicKey)
   const all = tally.ciphertexts.flatMap((row, question) =>
-    row.map(({ alpha }, choice) => {
+    row.map((_, choice) => {
       return {
-        alpha,
         place: { question, choice },
         power: factors[question]![choice]!,
         ...proofs[question]![choice]!,
@@ -107,7 +111,7 @@ export function* decryptionProblems(
   )
   for (let from = 0; from < all.length; from += VERIFIED_AT_ONCE) {
     const some = all.slice(from, from + VERIFIED_AT_ONCE)
-    const bases = encodePoints(some.map(({ alpha }) => alpha))
+    const bases = encodedAlphas(tally).subarray(POINT_BYTES * from)
     const commitments = arithmetic().powerCommitments(
       publicKey,
       some.map((proof, i) => ({ ...proof, base: bases.subarray(POINT_BYTES * i, POINT_BYTES * (i + 1)) })),

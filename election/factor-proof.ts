@@ -14,15 +14,14 @@ import { assert, concatAll, toHex, utf8 } from '../base/index.ts'
 import {
   arithmetic,
   deriveScalar,
-  encodePoints,
   GENERATOR,
-  GOOD_POINT,
   hashToScalar,
   modOrder,
   multiplySecret,
   multiplySecrets,
   POINT_BYTES,
   type Point,
+  pointRefusals,
   pointsToHex,
   pointToHex,
   type Random,
@@ -30,6 +29,7 @@ import {
   sha256Hex,
 } from '../crypto/index.ts'
 import { decodeProof, encodeProof } from './compact.ts'
+import { encodedAlphas } from './decryption.ts'
 import { verifySamePower } from './schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption } from './types.ts'
 
@@ -78,11 +78,26 @@ export function verifyFactors(
   factors: Factors,
   proof: Uint8Array,
 ): boolean {
-  const decoded = proof.length === FACTOR_PROOF_BYTES ? decodeProof(proof) : undefined
+  return (
+    pointRefusals(factors.flat()).every((refusal) => refusal === undefined) &&
+    verifyCheckedFactors(election, tally, publicKey, factors, proof)
+  )
+}
+
+/**
+ * Does the same in half the time for factors that are known to be in the subgroup, because `verifyPartialDecryption`
+ * has accepted them.
+ */
+export function verifyCheckedFactors(
+  election: Decrypted,
+  tally: EncryptedTally,
+  publicKey: Point,
+  factors: Factors,
+  proof: Uint8Array,
+): boolean {
+  const decoded = decodeProof(proof)
   if (decoded === undefined || !hasShapeOf(tally, factors)) return false
   const statement = statementOf(election, tally, publicKey, factors)
-  const verdicts = arithmetic().check(statement.factors)
-  if (verdicts.some((verdict) => verdict !== GOOD_POINT)) return false
   const weights = weightsOf(statement)
   const base = weightedSum(statement.alphas, weights)
   const power = weightedSum(statement.factors, weights)
@@ -101,7 +116,7 @@ function hasShapeOf({ ciphertexts }: EncryptedTally, factors: Factors): boolean 
 }
 
 function statementOf(election: Decrypted, tally: EncryptedTally, key: Point, rows: Factors): Statement {
-  const alphas = encodePoints(tally.ciphertexts.flatMap((row) => row.map(({ alpha }) => alpha)))
+  const alphas = encodedAlphas(tally)
   const factors = concatAll(rows.flat())
   const lengths = rows.map((row) => row.length).join(',')
   const head = `factors|${election.fingerprint}|${pointToHex(key)}|${lengths}|`

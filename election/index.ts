@@ -110,7 +110,7 @@ export {
   payloadHash,
   setupJson,
 } from './events.ts'
-export { FACTOR_PROOF_BYTES, proveFactors, verifyFactors } from './factor-proof.ts'
+export { FACTOR_PROOF_BYTES, proveFactors, verifyCheckedFactors, verifyFactors } from './factor-proof.ts'
 export {
   arrayShape,
   decodeJson,

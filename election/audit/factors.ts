@@ -7,7 +7,7 @@ import { encodePoints, POINT_BYTES, type Point } from '../../crypto/index.ts'
 import { exchangeIn } from '../any/exchange.ts'
 import { isEncodedNumbers } from '../any/numbers.ts'
 import { type AnyElection, type AnyQuestion, isNumbers } from '../any/types.ts'
-import { verifyFactors } from '../factor-proof.ts'
+import { verifyCheckedFactors } from '../factor-proof.ts'
 import type { OwnedDecryption } from '../result.ts'
 import { verificationKeys } from '../trustees.ts'
 import type { EncryptedTally } from '../types.ts'
@@ -41,7 +41,7 @@ export function auditFactors(
   for (const { owner, decryption } of decryptions) {
     const proof = proofs.get(owner)
     if (proof === undefined) unproven.push(owner)
-    else if (!verifyFactors(election, tally, keys[owner - 1]!, decryption.factors, proof))
+    else if (!verifyCheckedFactors(election, tally, keys[owner - 1]!, decryption.factors, proof))
       findings.fail(
         'A16',
         `trustee ${owner}: the proof of its factors does not verify, so its decryption is false or the file of proofs was forged`,

@@ -6,10 +6,12 @@ import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { concat } from '../../../base/index.ts'
 import { createHintMaker, openAudit } from '../../../election/audit/index.ts'
+import { encodeProofsFile } from '../../../election/index.ts'
 import { until } from '../../e2e/processes.ts'
 import { pack, rehashed, unpack } from '../../support/election/archive-files.ts'
 import { aQuestion } from '../../support/election/builders.ts'
 import { aCountedArchive } from '../../support/election/counted-election.ts'
+import { aDecryptedRanking, proofsOf } from '../../support/election/false-factors.ts'
 import { aLargeArchive } from '../../support/election/large-archive.ts'
 import { aWholeElection } from '../../support/election/whole-election.ts'
 import { startChromium } from '../chromium.ts'
@@ -42,7 +44,7 @@ describe('the recount of a file in a page', function () {
   async function choose(
     bytes: Uint8Array,
     use: (page: Page) => Promise<void>,
-    hints?: Uint8Array,
+    other?: { readonly name: string; readonly content: Uint8Array },
   ): Promise<void> {
     const page = await browser.newPage()
     const complaints: string[] = []
@@ -56,9 +58,9 @@ describe('the recount of a file in a page', function () {
     await page.goto(`${site.origin}/results.html#recount`)
     const path = join(directory, 'election.bel')
     writeFileSync(path, bytes)
-    const beside = join(directory, 'election.hints')
-    if (hints !== undefined) writeFileSync(beside, hints)
-    await page.locator('#file').setInputFiles(hints === undefined ? path : [beside, path])
+    const beside = join(directory, other?.name ?? '')
+    if (other !== undefined) writeFileSync(beside, other.content)
+    await page.locator('#file').setInputFiles(other === undefined ? path : [beside, path])
     await use(page)
     assert.deepEqual(complaints, [])
     await assertEveryLanguage(page, 'the recount')
@@ -84,7 +86,7 @@ describe('the recount of a file in a page', function () {
     const { work } = openAudit(archive)
     const maker = createHintMaker(work)
     assert.ok(maker !== undefined)
-    const hints = concat(maker.head, maker.make(0, 70))
+    const hints = { name: 'election.hints', content: concat(maker.head, maker.make(0, 70)) }
     await choose(
       archive,
       async (page) => {
@@ -145,6 +147,15 @@ describe('the recount of a file in a page', function () {
       assert.match(text, /does not prove its result/)
       assert.match(text, /A14: event 67 \(Ballot\)/)
     }))
+
+  it('checks the proofs that come with a file, and says what is not proven without them', async () => {
+    const [honest, forged] = [aDecryptedRanking(), aDecryptedRanking(2)]
+    const proofs = { name: 'election.proofs', content: encodeProofsFile(proofsOf(honest)) }
+    const shows = (text: RegExp) => (page: Page) => page.getByText(text).first().waitFor()
+    await choose(honest.archive, shows(/its result follows from its ballots/), proofs)
+    await choose(forged.archive, shows(/trustee 2: the proof of its factors does not verify/), proofs)
+    await choose(forged.archive, shows(/^Rankings or grades that no honest device would have written: \W?3/))
+  })
 
   it('refuses a damaged file and any other file, with the reason', async () => {
     await choose(archive.subarray(0, archive.length - 700), async (page) => {

@@ -6,7 +6,7 @@
     - button "Recount here"
     - button "Save the record as a file"
   - heading "Recount a file" [level=2]
-  - paragraph: "If somebody else gave you the record as a file, recount that one: then you do not depend on these servers. The name of the file ends in .bel. The file stays on your device, and you need no network."
+  - paragraph: "If somebody else gave you the record as a file, recount that one: then you do not depend on these servers. The name of the file ends in .bel. The file stays on your device, and you need no network. If you also got a file that ends in .proofs, choose both files together."
   - text: Choose the file, or drop it here
   - button "Choose the file, or drop it here"
   - navigation "Other pages":

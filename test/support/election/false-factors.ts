@@ -25,9 +25,11 @@ import {
   type AnyElection,
   createPartialDecryption,
   type EncryptedTally,
+  type FactorProofs,
   ownedDecryptionJson,
   type PartialDecryption,
   payloadHash,
+  proveFactors,
   writeArchive,
 } from '../../../election/index.ts'
 import { invert } from '../../../election/result.ts'
@@ -103,4 +105,12 @@ export function aDecryptedRanking(cheat?: number): DecryptedRanking {
     anyResultJson(questions, unwrap(computeAnyResult(questions, trustees, tally, owned, 3n))),
   )
   return { election, tally, keys, decryptions, earlier: earlier!, archive: writeArchive(0, board.entries) }
+}
+
+/** The best proofs that the trustees can make for the factors that they sent. */
+export function proofsOf({ election, tally, keys, decryptions }: DecryptedRanking): FactorProofs {
+  const proofs = decryptions.map(({ factors }, i) => {
+    return { owner: i + 1, proof: proveFactors(election, tally, factors, keys[i]!, seeded('proof')) }
+  })
+  return { uuid: election.uuid, electionHash: election.hash, proofs }
 }

@@ -5,25 +5,10 @@ import { bigEndian, fromUtf8, toBigEndian, utf8 } from '../../../base/index.ts'
 import { decodePoint, encodePoint } from '../../../crypto/index.ts'
 import { encodeNumbers, isEncodedNumbers } from '../../../election/any/numbers.ts'
 import { decodeProofsFile, MAX_PROOFS_FILE_BYTES } from '../../../election/audit/proofs-file.ts'
-import {
-  type AuditReport,
-  auditArchive,
-  encodeProofsFile,
-  type FactorProofs,
-  proveFactors,
-} from '../../../election/index.ts'
-import { seeded } from '../../support/election/builders.ts'
-import { aDecryptedRanking, type DecryptedRanking } from '../../support/election/false-factors.ts'
+import { type AuditReport, auditArchive, encodeProofsFile } from '../../../election/index.ts'
+import { aDecryptedRanking, type DecryptedRanking, proofsOf } from '../../support/election/false-factors.ts'
 import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
 import { runCommand } from '../cli/command-line.ts'
-
-/** The best proofs that the trustees can make for the factors that they sent. */
-function proofsOf({ election, tally, keys, decryptions }: DecryptedRanking): FactorProofs {
-  const proofs = decryptions.map(({ factors }, i) => {
-    return { owner: i + 1, proof: proveFactors(election, tally, factors, keys[i]!, seeded('proof')) }
-  })
-  return { uuid: election.uuid, electionHash: election.hash, proofs }
-}
 
 const audit = (archive: Uint8Array, file?: Uint8Array): AuditReport =>
   auditArchive(archive, undefined, undefined, file)

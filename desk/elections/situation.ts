@@ -1,4 +1,5 @@
 /** Gathers what the pages of one election need: its files, its certified record and the clerk's offices. */
+import { stat } from 'node:fs/promises'
 import { toHex } from '../../base/index.ts'
 import type { CertifiedElection } from '../../client/index.ts'
 import { isUuid, payloadHash } from '../../election/index.ts'
@@ -101,13 +102,15 @@ async function knownElections({ town }: Visit): Promise<ReadonlySet<string>> {
   return new Set((await town!.elections()).value?.map(({ uuid }) => uuid))
 }
 
-const hashes = new Map<string, string>()
+const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
 
-/** The hash of a roll file. The file never changes, so it is read once. */
+/** Returns the hash of a roll file. It reads the file again only if a newer roll has replaced it. */
 async function rollHash(path: string): Promise<string> {
+  const { ino, mtimeMs } = await stat(path)
+  const version = `${ino} ${mtimeMs}`
   const known = hashes.get(path)
-  if (known !== undefined) return known
+  if (known?.version === version) return known.hash
   const hash = toHex(payloadHash((await readText(path, ROLL_BYTES_MAX)).trimEnd()))
-  hashes.set(path, hash)
+  hashes.set(path, { version, hash })
   return hash
 }

@@ -4,13 +4,14 @@ import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../../base/index.ts'
 import { PLACES } from '../../../desk/afterwards/places.ts'
-import { publicCredential, publicCredentialsJson } from '../../../election/index.ts'
+import { compareCredentials, publicCredential, publicCredentialsJson } from '../../../election/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
 import * as b from '../../support/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../cli/command-line.ts'
 
 const SECOND = { registrar: 'registrar 2', protocolVersion: 3 }
+const NEWEST = { ...SECOND, protocolVersion: 4 }
 const [ADA, BEN, CY] = [0, 1, 2].map((voter) => toHex(publicCredential(b.secretOf(voter))))
 const LIST = 'name,number,weight\nAda,11,1\nBen,12,1\nCy,13,2\n'
 const REGISTER = `name,credential,number\nAda,${ADA},11\nBen,${BEN},12\nCy,${CY},13\n`
@@ -177,7 +178,8 @@ describe('the desk of a second registrar', () => {
         own().map(({ hash, signers }) => [toHex(hash) === before, signers.length]),
         [[false, 1]],
       )
-      assert.match((await browser.open(`codes?election=${election}`)).text, /The codes are made/)
+      const tasks = await browser.open(`election?election=${election}`)
+      assert.match(tasks.text, /voting code<\/span> <span[^>]*>Done/)
       const register = await browser.open(`roll?election=${election}&register=1`)
       assert.match(register.text, /Dora,[0-9a-f]{64}/)
       const codes = await readFile(
@@ -185,7 +187,7 @@ describe('the desk of a second registrar', () => {
         'utf8',
       )
       assert.match(codes, /Dora/)
-    }, SECOND))
+    }, NEWEST))
 })
 
 /** Returns a function that runs `psephos roll` as the second registrar. Arguments with a line break become files. */
@@ -224,6 +226,18 @@ describe('the commands of a second registrar', () => {
       assert.equal(b.recordOf(scene.chain, election).roll, undefined)
       assert.match((await roll(...sign)).stdout, /is accepted.*NOT COMPARED: who is on the roll/s)
     }, SECOND))
+
+  it('replace a published roll, also by an earlier one', () =>
+    atADesk(async (scene) => {
+      publish(scene)
+      const roll = await commandsOf(scene)
+      for (const voters of [4, 5, 4]) {
+        const entries = b.aRoll(voters).toSorted((x, y) => compareCredentials(x.credential, y.credential))
+        const run = await roll('publish', election, `${publicCredentialsJson(entries, false)}\n`)
+        assert.match(run.stdout, /1 more registrars must sign it/, run.stderr)
+      }
+      assert.equal(b.recordOf(scene.chain, election).rolls.length, 2)
+    }, NEWEST))
 
   it('strike off only with the register with which the roll was signed', () =>
     atADesk(async (scene) => {

@@ -94,7 +94,16 @@ async function fill({ database, network, issuer }: DeskOrder, emails: readonly s
   const partOf = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url')
   await forEach(emails, 'entries made', async (email, place) => {
     const { nonce, with: withToken } = anOpenEntry({ network, election: DESK_ELECTION })
-    const claims = { iss: issuer, iat: at, auth_time: at, sub: email, email, aud: 'desk-1', nonce }
+    const claims = {
+      iss: issuer,
+      iat: at,
+      auth_time: at,
+      sub: email,
+      email,
+      email_verified: true,
+      aud: 'desk-1',
+      nonce,
+    }
     const signed = `${partOf({ alg: 'ES256', kid: 'fast' })}.${partOf(claims)}`
     const signature = sign('sha256', Buffer.from(signed), { key: privateKey, dsaEncoding: 'ieee-p1363' })
     const entry = withToken(`${signed}.${signature.toString('base64url')}`)

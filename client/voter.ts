@@ -143,6 +143,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     },
     readDesk: async (address) => (await logIns()).readDesk(address, network),
     logInAddress,
+    takeToken: async (logIn) => (await logIns()).takeToken(logIn),
     handIn: async (entry) => (await logIns()).handIn(reader(), entry),
     askStanding: async (entry) => (await logIns()).askStanding(entry),
     prepareExchange: async ({ election, credential }) => {

@@ -2,6 +2,10 @@
  * The entries of a desk, in its database. A person has one entry: that of the latest log-in. Two entries out of one log-in cancel each other, and both are kept as
  * evidence.
  *
+ * While a person logs in through another desk, that desk can get further log-ins for tickets of its own. They all come
+ * before the person's device hands in. So a log-in through another desk replaces or cancels an entry only if it was made
+ * after that entry had arrived here.
+ *
  * A promise resolves when the entry is on the disk. Entries that arrive together are written together.
  */
 import type { JWK } from 'jose'
@@ -18,6 +22,8 @@ export interface Kept {
   readonly entry: Entry
   /** When the person logged in, in seconds since 1970. */
   readonly at: number
+  /** When the entry arrived at this desk, in seconds since 1970. Older entries do not say it. */
+  readonly arrivedAt?: number
 }
 
 /** An entry that was checked, with the nonce of its log-in and the person's place in the list of voters. */
@@ -26,14 +32,17 @@ export interface NewEntry extends Kept {
   readonly place: number
   /** Whether the person gets a message about it. */
   readonly isTold: boolean
+  /** Whether the person logged in through another desk. */
+  readonly isFromElsewhere?: boolean
 }
 
 /** What happened to an entry: it is new, it was there before, or why it does not stand. */
-export type Entered = 'new' | 'same' | 'newer-entry' | 'log-in-used' | 'ticket-taken'
+export type Entered = 'new' | 'same' | 'newer-entry' | 'log-in-used' | 'log-in-early' | 'ticket-taken'
 
 /** The entries of a person. They are from one log-in, so two of them cancel each other. */
 interface Standing {
   readonly at: number
+  readonly arrivedAt: number
   readonly nonces: readonly string[]
   readonly credentials: readonly string[]
 }
@@ -74,10 +83,10 @@ export class Book {
   ): Promise<{ readonly book: Book; readonly strangers: number }> {
     const book = new Book(database)
     let strangers = 0
-    for await (const [nonce, { entry, at }] of book.entries()) {
-      const place = placeOf(entry)
+    for await (const [nonce, kept] of book.entries()) {
+      const place = placeOf(kept.entry)
       if (place === undefined) strangers++
-      else book.#place(place, at, nonce, entry)
+      else book.#place(place, nonce, kept)
     }
     return { book, strangers }
   }
@@ -98,6 +107,11 @@ export class Book {
   standing(place: number): string | undefined {
     const { nonces } = this.#people.get(place) ?? { nonces: [] }
     return nonces.length === 1 ? nonces[0] : undefined
+  }
+
+  /** Whether this entry stands for a person, with this log-in or a later one. */
+  has(place: number, nonce: string, at: number): boolean {
+    return this.standing(place) === nonce && this.#people.get(place)!.at >= at
   }
 
   /** Enters an entry, or says why it does not stand. */
@@ -157,7 +171,7 @@ export class Book {
       try {
         if (operations.length > 0) await this.#database.write(operations)
         for (const { entry, result, changes, done } of judged) {
-          if (changes.length > 0) this.#place(entry.place, entry.at, entry.nonce, entry.entry)
+          if (changes.length > 0) this.#place(entry.place, entry.nonce, entry)
           done(result)
         }
       } catch (error) {
@@ -182,7 +196,7 @@ export class Book {
     return batch
   }
 
-  #judge({ place, nonce, at, entry, isTold }: NewEntry): {
+  #judge({ place, nonce, at, arrivedAt, entry, isTold, isFromElsewhere }: NewEntry): {
     readonly result: Entered
     readonly changes: readonly Operation[]
   } {
@@ -196,13 +210,16 @@ export class Book {
     if (known?.at === at && known.nonces.includes(nonce))
       return refuse(known.nonces.length === 1 ? 'same' : 'log-in-used')
     if (countingIn(entry).some((ticket) => this.#isTaken(ticket, place))) return refuse('ticket-taken')
+    const kept: Kept = { entry, at, ...(arrivedAt !== undefined && { arrivedAt }) }
+    if (this.standing(place) === nonce) return { result: 'same', changes: [put(ENTRIES, nonce, kept)] }
+    if (isFromElsewhere === true && known !== undefined && at <= known.arrivedAt)
+      return refuse('log-in-early')
     const isSecond = at === known?.at
     if (isSecond && known!.nonces.length > 1) return refuse('log-in-used')
     const old = isSecond ? [] : (known?.nonces ?? [])
     const removed = old.flatMap((one) =>
       [ENTRIES, NOTICES].map((bucket): Operation => ({ type: 'remove', key: keyIn(bucket, one) })),
     )
-    const kept: Kept = { entry, at }
     return {
       result: isSecond ? 'log-in-used' : 'new',
       changes: [
@@ -220,7 +237,7 @@ export class Book {
   }
 
   /** Notes a stored entry in memory. */
-  #place(place: number, at: number, nonce: string, entry: Entry): void {
+  #place(place: number, nonce: string, { entry, at, arrivedAt = at }: Kept): void {
     const known = this.#people.get(place)
     if (known !== undefined && known.at > at) return
     const isSecond = known?.at === at
@@ -232,6 +249,7 @@ export class Book {
         this.#owners.set(ticket.credential, { place, isProven: ticket.proof !== undefined })
     this.#people.set(place, {
       at,
+      arrivedAt,
       nonces: isSecond ? [...known!.nonces, nonce] : [nonce],
       credentials: isSecond ? [...known!.credentials, ...credentials] : credentials,
     })

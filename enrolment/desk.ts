@@ -30,6 +30,7 @@ import {
 } from './limits.ts'
 import type { Passages } from './passage.ts'
 import { type Provider, ProviderError } from './provider.ts'
+import { References } from './references.ts'
 
 /** The key of a desk, with its private part. */
 export interface DeskSigner extends DeskKey {
@@ -40,6 +41,8 @@ export interface DeskParts {
   /** What the desk says about itself, without its key. */
   readonly notice: Omit<DeskNotice, 'key'>
   readonly key: DeskSigner
+  /** What the identity provider knows this desk as. */
+  readonly clientId: string
   /** The pages to which a log-in may return. */
   readonly pages: readonly string[]
   readonly check: EntryCheck
@@ -59,6 +62,10 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
     'log-in-used',
     'another entry came from the same log-in, so neither stands; the person must log in again',
   ),
+  'log-in-early': new RefusedEntry(
+    'log-in-used',
+    'another entry of this person arrived after this log-in, and stands; the person must log in again, through another desk',
+  ),
   'ticket-taken': new RefusedEntry('ticket-invalid', 'another person has handed in this ticket'),
 }
 
@@ -69,11 +76,13 @@ export class EnrolmentDesk {
     burst: PERSON_BURST,
     keys: PERSONS_REMEMBERED,
   })
+  readonly #references: References
   #entries = 0
   #logIns = 0
 
   constructor(parts: DeskParts) {
     this.#parts = parts
+    this.#references = new References(parts.now)
   }
 
   get notice(): DeskNotice {
@@ -82,12 +91,12 @@ export class EnrolmentDesk {
   }
 
   /** Returns the address at which a person logs in. `returnTo` must be one that {@link returnAddress} accepts. */
-  async logIn(nonce: string, returnTo: string): Promise<string> {
+  async logIn(nonce: string, returnTo: string, isByReference = false): Promise<string> {
     const { passages, provider } = this.#parts
     if (!/^[0-9a-f]{64}$/.test(nonce))
       throw new RefusedEntry('malformed', 'the nonce has 64 hexadecimal digits')
     this.#requireOpen(0)
-    const { state, verifier } = passages.seal({ nonce, returnTo })
+    const { state, verifier } = passages.seal({ nonce, returnTo, isByReference })
     try {
       return await provider.logInAddress({ redirect: this.#redirect, nonce, state, verifier })
     } catch (error) {
@@ -95,7 +104,7 @@ export class EnrolmentDesk {
     }
   }
 
-  /** Takes the provider's answer. Returns the address with the token, or with the reason why there is none. `query` begins with a question mark. */
+  /** Takes the provider's answer. Returns the address with the token or its reference, or with the reason why there is none. `query` begins with a question mark. */
   async loggedIn(query: string): Promise<string> {
     const { passages, provider } = this.#parts
     const passage = passages.open(new URLSearchParams(query).get('state') ?? '')
@@ -106,12 +115,25 @@ export class EnrolmentDesk {
     this.#logIns++
     try {
       const token = await provider.token(new URL(query, this.#redirect), passage)
-      return `${returnTo}#log-in=${token}`
+      if (passage.isByReference !== true) return `${returnTo}#log-in=${token}`
+      return `${returnTo}#log-in-reference=${passage.nonce}.${this.#references.keep(token)}`
     } catch (error) {
       return `${returnTo}#log-in-refused=${refusalOf(error).code}`
     } finally {
       this.#logIns--
     }
+  }
+
+  /** Gives out the token of a log-in for its reference, once. */
+  token(body: unknown): { readonly token: string } {
+    const { reference } = (body ?? {}) as { readonly reference?: unknown }
+    if (typeof reference !== 'string') throw new RefusedEntry('malformed', 'the body has no reference')
+    const token = this.#references.take(reference)
+    if (token !== undefined) return { token }
+    throw new RefusedEntry(
+      'not-logged-in',
+      'the reference was used before or is too old; a new log-in is needed',
+    )
   }
 
   /** Returns the address to which a log-in returns, without its fragment: a page of the settings, or a program on the voter's own machine. */
@@ -128,18 +150,27 @@ export class EnrolmentDesk {
 
   /** Enters what a device hands in after a log-in. The receipt is given when the entry is on the disk. */
   async enter(body: unknown): Promise<EntryReceipt> {
-    const { check, book, now, onEntry } = this.#parts
+    const { check, book, now, onEntry, clientId } = this.#parts
     this.#requireOpen(LATE_ENTRY_MS)
     const identified = await this.#identify(body)
-    const { entry, nonce, person, at } = identified
-    if (book.standing(person.place) !== nonce) {
-      if (!this.#ofPersons.take(String(person.place), 1, now()))
-        throw new RefusedEntry('busy', 'there were too many entries from this person; try again in an hour')
+    const { entry, nonce, person, at, client } = identified
+    const { place } = person
+    if (!book.has(place, nonce, at)) {
+      const isFromElsewhere = client !== clientId
+      // Another desk can use up its own share only, and the person then learns that another entry may stand.
+      if (!this.#ofPersons.take(`${place} ${client}`, 1, now()))
+        throw isFromElsewhere && book.standing(place) !== undefined
+          ? new RefusedEntry(
+              'log-in-used',
+              'too many entries of this person came through that desk; log in through another one',
+            )
+          : new RefusedEntry('busy', 'there were too many entries from this person; try again in an hour')
       const tickets = check.tickets(identified)
       if (!tickets.ok) throw RefusedEntry.of(tickets.error)
       const kept = { ...entry, tickets: withoutOthers(entry.tickets, tickets.value) }
       const isTold = onEntry !== undefined
-      const entered = await book.enter({ ...{ entry: kept, nonce, place: person.place, at, isTold } })
+      const arrivedAt = Math.floor(now() / 1000)
+      const entered = await book.enter({ entry: kept, nonce, place, at, arrivedAt, isTold, isFromElsewhere })
       if (entered === 'new') onEntry?.(nonce)
       else if (entered !== 'same') throw REFUSED[entered]
     }

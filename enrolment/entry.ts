@@ -21,6 +21,8 @@ export interface Identified {
   readonly person: Listed
   /** When the person logged in, in seconds since 1970. */
   readonly at: number
+  /** The client id of the desk through which the person logged in. */
+  readonly client: string
 }
 
 const CREDENTIAL_BYTES = 32
@@ -85,7 +87,7 @@ export class EntryCheck {
     const nonce = logInNonce(fromHex(terms.network, 32)!, tickets, fromHex(entry.salt, SALT_BYTES)!)
     const logIn = await verifyToken(entry.token, nonce, this.#keys, terms)
     if (!logIn.ok) return logIn
-    const { claims, at } = logIn.value
+    const { claims, at, client } = logIn.value
     if (at * 1000 < terms.opensAt || at * 1000 > terms.closesAt)
       return refuse('not-open', 'the person logged in before enrolment began or after it ended')
     const person = this.people.find(claims)
@@ -94,7 +96,7 @@ export class EntryCheck {
     if (person === undefined) return refuse('not-on-list', 'nobody on the list of voters fits this log-in')
     if (person === 'several')
       return refuse('several-on-list', 'several people on the list of voters fit this log-in')
-    return ok({ entry, nonce, person, at })
+    return ok({ entry, nonce, person, at, client })
   }
 
   /**

@@ -10,6 +10,10 @@ export const TOKEN_LENGTH_MAX = 16_384
 export const RETURN_LENGTH_MAX = 500
 /** How long a log-in may take at the provider. People look for their telephones and passwords. */
 export const LOG_IN_MS: number = 30 * 60_000
+/** How long a token waits for its reference. A slow device loads the page meanwhile, and some people copy the address by hand. */
+export const REFERENCE_MS: number = 5 * 60_000
+/** Maximum number of tokens that wait: 80 MB at most. Devices take them within seconds. */
+export const REFERENCES_MAX = 5_000
 /** Seconds between the moment at which a person proves who they are and the token: forms of consent, slow networks. An older session is no log-in. */
 export const FRESH_S: number = 10 * 60
 /** Seconds for which an entry can be handed in after the log-in. A device tries again when a desk was away. */

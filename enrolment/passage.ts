@@ -10,6 +10,8 @@ export interface Passage {
   readonly nonce: string
   /** Where the browser goes afterwards. */
   readonly returnTo: string
+  /** Whether that address gets a reference instead of the token. */
+  readonly isByReference?: boolean
 }
 
 /** A passage as the provider gets it. */
@@ -36,10 +38,10 @@ export class Passages {
     this.#now = now
   }
 
-  seal({ nonce, returnTo }: Passage): SealedPassage {
+  seal({ nonce, returnTo, isByReference = false }: Passage): SealedPassage {
     const iv = randomBytes(IV_BYTES)
     const cipher = createCipheriv('aes-256-gcm', this.#key, iv)
-    const sealed = cipher.update(JSON.stringify([this.#now(), nonce, returnTo]))
+    const sealed = cipher.update(JSON.stringify([this.#now(), nonce, returnTo, isByReference]))
     const state = Buffer.concat([iv, sealed, cipher.final(), cipher.getAuthTag()]).toString('base64url')
     return { state, verifier: this.#verifierOf(state) }
   }
@@ -52,9 +54,14 @@ export class Passages {
       const opened = createDecipheriv('aes-256-gcm', this.#key, bytes.subarray(0, IV_BYTES))
       opened.setAuthTag(bytes.subarray(-TAG_BYTES))
       const plain = Buffer.concat([opened.update(bytes.subarray(IV_BYTES, -TAG_BYTES)), opened.final()])
-      const [at, nonce, returnTo] = fromJson(plain) as [number, string, string]
+      const [at, nonce, returnTo, isByReference = false] = fromJson(plain) as [
+        number,
+        string,
+        string,
+        boolean?,
+      ]
       if (this.#now() - at > LOG_IN_MS) return undefined
-      return { nonce, returnTo, state, verifier: this.#verifierOf(state) }
+      return { nonce, returnTo, isByReference, state, verifier: this.#verifierOf(state) }
     } catch {
       return undefined
     }

@@ -132,11 +132,11 @@ function defineAddresses(app: FastifyInstance, desk: EnrolmentDesk, count: DayCo
   })
   app.get('/enrolment.json', (_request, reply) => reply.send(desk.notice))
   app.get('/log-in', async (request, reply) => {
-    const { nonce = '', return: to = '' } = request.query as Readonly<Record<string, unknown>>
+    const { nonce = '', return: to = '', by } = request.query as Readonly<Record<string, unknown>>
     const returnTo = desk.returnAddress(String(to))
     if (returnTo === undefined)
       throw new RefusedEntry('malformed', 'a log-in returns to a page that the settings of this desk name')
-    const address = await desk.logIn(String(nonce), returnTo).catch((error: unknown) => {
+    const address = await desk.logIn(String(nonce), returnTo, by === 'reference').catch((error: unknown) => {
       if (!(error instanceof RefusedEntry)) throw error
       count.add(error.code)
       return `${returnTo}#log-in-refused=${error.code}`
@@ -147,6 +147,7 @@ function defineAddresses(app: FastifyInstance, desk: EnrolmentDesk, count: DayCo
     const { url } = request
     return reply.redirect(await desk.loggedIn(url.slice(url.indexOf('?'))), 303)
   })
+  app.post('/token', async (request) => desk.token(request.body))
   app.post('/entries', async (request) => {
     const receipt = await desk.enter(request.body)
     count.add('entries')

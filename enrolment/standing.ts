@@ -3,7 +3,7 @@
  *
  * A desk gives the nonce to the identity provider, so it can get a person's log-in for tickets of its own. It also sees
  * the tickets of all voters. So an entry replaces or cancels another one only if most desks hold it: then an honest
- * desk has checked it, and has told the person.
+ * desk has checked it (`book.ts`), and has told the person.
  */
 import type { MergeFault } from './merge.ts'
 import type { Listed } from './people.ts'

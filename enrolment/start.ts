@@ -96,6 +96,7 @@ export async function startDesk(
       ...{ registrar, provider: idp.name },
       ...(contact !== undefined && { contact }),
     },
+    clientId: idp.clientId,
     ...{ key, pages: settings.pages, check: new EntryCheck(terms, people, keys.keys) },
     ...{ book, keys, provider, passages: new Passages(key.privateKey, now), now },
     ...(messenger && { onEntry: (nonce) => messenger.add(nonce) }),

@@ -23,6 +23,8 @@ export interface LogIn {
   readonly claims: Claims
   /** When the person proved who they are, in seconds since 1970. */
   readonly at: number
+  /** The client id of the desk through which the person logged in. */
+  readonly client: string
 }
 
 const ALGORITHMS = [
@@ -121,7 +123,7 @@ export async function verifyToken(
     return wrong('the token does not say when the person logged in')
   if (Number(issuedAt) - Number(at) > FRESH_S || Number(at) > Number(issuedAt) + CLOCK_SKEW_S)
     return wrong('the person had logged in long before; a new log-in is needed')
-  return ok({ claims, at: Number(at) })
+  return ok({ claims, at: Number(at), client })
 }
 
 /** Some providers leave out the `/` at the end of their name. */

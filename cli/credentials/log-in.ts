@@ -13,6 +13,7 @@ import {
   logInAddress,
   PsephosError,
   readDesk,
+  takeToken,
 } from '../../client/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
@@ -58,8 +59,13 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
     const isFresh = (one: DeskReceipt): boolean => fresh.some((other) => other.desk === one.desk)
     const receipts = [...file.receipts.filter((one) => !isFresh(one)), ...fresh]
     await writeEnrolmentFile(out, { ...file, receipts })
-    for (const { desk: address, message } of refusals)
-      context.warn(`desk ${address} has not stored your entry: ${message}. One receipt is enough`)
+    for (const { desk: address, code, message } of refusals) {
+      const advice =
+        code === 'log-in-used' || code === 'newer-entry'
+          ? 'Repeat the command with another desk first after --log-in, or your entry may not count'
+          : 'One receipt is enough to enrol; to replace an earlier entry, most desks must store it'
+      context.warn(`desk ${address} has not stored your entry: ${message}. ${advice}`)
+    }
     await sayWhatNow(client, { ...file, receipts }, options, context)
     context.end({
       ok: true,
@@ -145,16 +151,16 @@ async function logInUntilEntered(
 ): Promise<{ readonly receipts: readonly DeskReceipt[]; readonly refusals: readonly DeskFailure[] }> {
   const wayBack = await openWayBack(options.port)
   try {
-    const door = logInAddress(address, file.nonce, wayBack.address)
+    const door = logInAddress(address, file.nonce, wayBack.address, { isByReference: true })
     await showDoor(door, notice, options, context)
     for (;;) {
-      const result = await nextLogIn(wayBack, options, context)
+      const result = await withToken(await nextLogIn(wayBack, options, context), address)
       if ('refused' in result) {
         context.warn(`${reasonOfRefusal(result.refused)}. ${AGAIN}`)
         continue
       }
       context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'desk')}`)
-      const desks = [address, ...notice.desks]
+      const desks = [address, ...notice.desks, ...options.logIn]
       const entry = { entry: JSON.stringify(file.entry), token: result.token, desks }
       const { receipts, refusals } = orFail(await client.handIn(entry))
       if (receipts.length > 0) return { receipts, refusals }
@@ -166,6 +172,18 @@ async function logInUntilEntered(
   } finally {
     wayBack.close()
   }
+}
+
+/** Gets the token for a reference. If the desk no longer has it, the voter logs in again. */
+async function withToken(
+  result: LogInResult,
+  desk: string,
+): Promise<Exclude<LogInResult, { reference: string }>> {
+  if (!('reference' in result)) return result
+  return takeToken({ desk, ...result }).then(
+    (token) => ({ token }),
+    () => ({ refused: 'not-logged-in' }),
+  )
 }
 
 const contactText = ({ contact }: DeskNotice): string => (contact === undefined ? '' : `. Help: ${contact}`)
@@ -244,7 +262,7 @@ async function sayWhatNow(
       ? 'The registrars cannot see whether you vote, only that you have enrolled: the trustees shuffle all credentials before they are on the roll.'
       : 'The registrars can see whether you vote, but not what: they know which credential is yours.',
     '',
-    `Until ${localTime(closesAt)} you can enrol again, for example if you lose the file. The newest entry counts.`,
+    `Until ${localTime(closesAt)} you can enrol again, for example if you lose the file. The newest entry that most desks have counts.`,
     `Then, before the vote opens on ${localTime(draft.opensAt)}, check that you are on the roll:`,
     `  psephos credentials check ${uuid} --credential ${out} ...`,
   )

@@ -1,14 +1,17 @@
 /**
- * The way back from a log-in to a command: a small server on this machine, whose page gets the token in the fragment of its address, and hands it to the command.
- * Browsers send fragments to no server, so no log has the token.
+ * The way back from a log-in to a command: a small server on this machine, whose page gets a reference to the token in the fragment of its address, and hands it to the command.
+ * Browsers send fragments to no server, so no log has it.
  */
 import { randomBytes } from 'node:crypto'
 import { createServer, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { OfficeError } from '../../office/error.ts'
 
-/** What a log-in ended with: the provider's token, or the code of the desk's refusal. */
-export type LogInResult = { readonly token: string } | { readonly refused: string }
+/** What a log-in ended with: the provider's token, a reference for which the desk gives it out, or the code of the desk's refusal. */
+export type LogInResult =
+  | { readonly token: string }
+  | { readonly reference: string }
+  | { readonly refused: string }
 
 export interface WayBack {
   /** Where the desk sends the voter's browser after the log-in. */
@@ -23,8 +26,9 @@ const BODY_LENGTH_MAX = 32_768
 
 /** Reads the result from the fragment of an address, or from a whole address that a person pasted. */
 export function logInResultIn(text: string): LogInResult | undefined {
-  const [, name, value] = /#(log-in|log-in-refused)=([\w.~+/=-]+)\s*$/.exec(text) ?? []
+  const [, name, value] = /#(log-in|log-in-reference|log-in-refused)=([\w.~+/=-]+)\s*$/.exec(text) ?? []
   if (value === undefined) return undefined
+  if (name === 'log-in-reference') return { reference: value.slice(value.indexOf('.') + 1) }
   return name === 'log-in' ? { token: value } : { refused: value }
 }
 

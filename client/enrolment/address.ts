@@ -1,6 +1,7 @@
 /** The addresses of enrolment desks. */
 import { webAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
+import type { LogInOptions } from './types.ts'
 
 const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//
 
@@ -15,9 +16,15 @@ export function deskAddress(address: string): string {
 }
 
 /** The address where a voter logs in. `returnTo` is where the voter comes back to. */
-export function logInAddress(desk: string, nonce: string, returnTo: string): string {
+export function logInAddress(
+  desk: string,
+  nonce: string,
+  returnTo: string,
+  options: LogInOptions = {},
+): string {
   const url = new URL('log-in', deskAddress(desk))
   url.searchParams.set('nonce', nonce)
   url.searchParams.set('return', returnTo)
+  if (options.isByReference === true) url.searchParams.set('by', 'reference')
   return url.href
 }

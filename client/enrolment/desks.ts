@@ -44,6 +44,18 @@ export async function askStanding({
   throw failed(desk, parseRefusal(json)?.message ?? `its answer makes no sense (status ${status})`)
 }
 
+/** Gets the token of a log-in for the reference with which the voter came back. */
+export async function takeToken(logIn: {
+  readonly desk: string
+  readonly reference: string
+}): Promise<string> {
+  const desk = deskAddress(logIn.desk)
+  const { json, status, isOk } = await ask(desk, 'token', JSON.stringify({ reference: logIn.reference }))
+  const { token } = (json ?? {}) as Fields
+  if (isOk && typeof token === 'string') return token
+  throw failed(desk, parseRefusal(json)?.message ?? `its answer makes no sense (status ${status})`)
+}
+
 /** Hands an entry in at all desks at once. */
 export async function handInAt(
   desks: readonly string[],

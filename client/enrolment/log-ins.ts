@@ -6,7 +6,7 @@ import { type Reader, readElection } from '../reads.ts'
 import { handInAt } from './desks.ts'
 import type { HandedIn, LoggedIn } from './types.ts'
 
-export { askStanding, readDesk } from './desks.ts'
+export { askStanding, readDesk, takeToken } from './desks.ts'
 export { prepareExchange } from './letter.ts'
 export { prepareLogIn } from './prepare.ts'
 

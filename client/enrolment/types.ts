@@ -13,11 +13,20 @@ export interface PreparedLogIn {
   readonly hidesWhoVotes: boolean
 }
 
+/** How the token of a log-in comes back. */
+export interface LogInOptions {
+  /**
+   * Keeps the token out of the browser's history: the voter comes back with `#log-in-reference=NONCE.REFERENCE`, and
+   * {@link LogInVoter.takeToken} gets the token. An older desk still answers with `#log-in=TOKEN`.
+   */
+  readonly isByReference?: boolean
+}
+
 /** An entry to hand in, and the log-in that it needs. */
 export interface LoggedIn {
   /** `entry` of {@link PreparedLogIn}. */
   readonly entry: string
-  /** The token that the desk has added to the address of the way back, after `#log-in=`. */
+  /** The token that the desk has added to the address of the way back, after `#log-in=`, or that of {@link LogInVoter.takeToken}. */
   readonly token: string
 }
 
@@ -37,7 +46,7 @@ export interface DeskFailure {
   readonly message: string
 }
 
-/** What the desks answered to an entry. If one has stored it, the voter has enrolled. */
+/** What the desks answered to an entry. If one has stored it, the voter has enrolled. It replaces an earlier entry only if most desks have stored it. */
 export interface HandedIn {
   readonly receipts: readonly DeskReceipt[]
   readonly refusals: readonly DeskFailure[]
@@ -64,7 +73,9 @@ export interface LogInVoter {
    * The address where the voter logs in. The identity provider sends the voter back to `returnTo`, a page that the desk's configuration names, with `#log-in=TOKEN`
    * or `#log-in-refused=CODE` behind it.
    */
-  logInAddress(desk: string, nonce: string, returnTo: string): string
+  logInAddress(desk: string, nonce: string, returnTo: string, options?: LogInOptions): string
+  /** Gets the token of a log-in from the desk at which the voter has logged in. A reference is valid once, for five minutes; then this fails with `desk-failed`. */
+  takeToken(logIn: { readonly desk: string; readonly reference: string }): Promise<string>
   /** Hands an entry in at all these desks, and checks their receipts. Does not fail if a desk does. The same entry can be handed in again. */
   handIn(entry: LoggedIn & { readonly desks: readonly string[] }): Promise<HandedIn>
   /** Asks a desk whether an entry stands in the name of the person who has logged in. */

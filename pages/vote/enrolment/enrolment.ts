@@ -68,7 +68,7 @@ export async function openEnrolment(
     },
     continue: () => {
       if (state.arrival === undefined) return false
-      if (state.arrival.kind === 'under-way') void handIn(state, state.arrival.token)
+      if (state.arrival.kind === 'under-way') void handIn(state, state.arrival)
       else visit.replace({ name: 'enrolment', view: 'log-in' })
       return true
     },

@@ -31,6 +31,10 @@ export interface Key {
   readonly hidesWhoVotes: boolean
   /** Web addresses of the desks that get the entry. */
   readonly desks: readonly string[]
+  /** The desk at which the voter went to log in last. */
+  readonly desk?: string | undefined
+  /** After a log-in at `desk`, the desks on these hosts said that another entry stands. */
+  readonly contested?: { readonly desk: string; readonly hosts: readonly string[] } | undefined
   /** Whom to ask for help with the log-in. */
   readonly contact?: string | undefined
   /** Proofs that enrolment desks have the entry. None: the voter has not enrolled yet. */
@@ -89,8 +93,9 @@ function isKey(value: unknown): value is Key {
   return (
     texts.every((text) => typeof text === 'string') &&
     typeof key.hidesWhoVotes === 'boolean' &&
-    (key.contact === undefined || typeof key.contact === 'string') &&
+    [key.contact, key.desk].every((text) => text === undefined || typeof text === 'string') &&
     [key.desks, key.receipts].every(Array.isArray) &&
+    (key.contested === undefined || Array.isArray((key.contested as Key['contested'] | null)?.hosts)) &&
     (key.letter === undefined || Array.isArray((key.letter as Partial<UsedLetter> | null)?.earlier))
   )
 }

@@ -1,10 +1,20 @@
 /**
- * The way to the identity provider and back. The key is stored before the voter leaves the page. The token of the log-in comes back behind `#` in the address, which the
- * page has cleared by then. It stays in memory, so a page that is closed before a desk has the entry needs a new log-in.
+ * The way to the identity provider and back. The key is stored before the voter leaves the page. The voter comes back
+ * with a one-time reference behind `#` in the address, for which the desk gives out the token. The token stays in
+ * memory, so a page that is closed before a desk has the entry needs a new log-in.
  */
-import type { DeskFailure } from '../../../client/pages.ts'
-import type { Keys } from './keys.ts'
-import { type Arrival, clientOf, keyOf, news, type State, usableKey } from './state.ts'
+import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../client/pages.ts'
+import type { Key, Keys } from './keys.ts'
+import {
+  type Arrival,
+  clientOf,
+  type Desks,
+  keyOf,
+  type LogIn,
+  news,
+  type State,
+  usableKey,
+} from './state.ts'
 
 /** Asks the desks of the site which one is for this election, and makes a key as soon as voters can enrol. */
 export async function askDesks(state: State): Promise<void> {
@@ -20,8 +30,11 @@ export async function askDesks(state: State): Promise<void> {
       ),
     ),
   )
-  const own = answers.find((one) => one?.notice.election === election.uuid)
-  if (own !== undefined) state.desks = { kind: 'there', ...own }
+  const own = chooseDesk(
+    answers.filter((one) => one !== undefined).filter(({ notice }) => notice.election === election.uuid),
+    keyOf(state)?.desk,
+  )
+  if (own !== undefined) state.desks = own
   // A desk that does not answer could be the one of this election.
   else state.desks = { kind: answers.includes(undefined) ? 'away' : 'none' }
   if (own !== undefined && isOpen(own.notice) && usableKey(state) === undefined)
@@ -31,6 +44,19 @@ export async function askDesks(state: State): Promise<void> {
       state.failure = error
     }
   news(state)
+}
+
+/**
+ * Chooses where the voter logs in, so that one desk cannot keep the voter out: at an open desk, and each time at the
+ * next one. The entry goes to all desks that any of them names.
+ */
+export function chooseDesk(
+  desks: readonly { readonly address: string; readonly notice: DeskNotice }[],
+  last: string | undefined,
+): Extract<Desks, { kind: 'there' }> | undefined {
+  const open = desks.filter(({ notice }) => isOpen(notice))
+  const next = open[open.findIndex(({ address }) => address === last) + 1] ?? open[0] ?? desks[0]
+  return next && { kind: 'there', ...next, all: [...new Set(desks.flatMap(({ notice }) => notice.desks))] }
 }
 
 /** Whether voters can log in now, by the clock of the device. */
@@ -48,18 +74,25 @@ export function isOpen({
 export async function leave(state: State): Promise<boolean> {
   const { visit, election, keys, desks, prepared } = state
   if (desks.kind !== 'there') return true
-  const { contact, desks: addresses } = desks.notice
-  const stored = usableKey(state)
-  if (stored === undefined) {
-    if (prepared === undefined) return true
-    const { credential, ...rest } = prepared
-    const key = { ...rest, election: election.uuid, code: credential, desks: addresses, receipts: [] }
-    if (!keys.keep({ ...key, ...(contact !== undefined && { contact }) })) return false
-  }
-  const nonce = stored?.nonce ?? prepared?.nonce ?? ''
+  const { address: desk, notice, all } = desks
+  const key = usableKey(state) ?? (prepared && newKey(election.uuid, prepared, notice))
+  if (key === undefined) return true
+  const contested = keyOf(state)?.contested
+  if (!keys.keep({ ...key, contested, desk, desks: [...new Set([...key.desks, ...all])] })) return false
   const returnTo = location.origin + location.pathname + location.search
-  location.assign((await clientOf(visit)).logInAddress(desks.address, nonce, returnTo))
+  location.assign((await clientOf(visit)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }))
   return true
+}
+
+function newKey(election: string, { credential, ...rest }: PreparedLogIn, { contact }: DeskNotice): Key {
+  return {
+    ...rest,
+    election,
+    code: credential,
+    desks: [],
+    receipts: [],
+    ...(contact !== undefined && { contact }),
+  }
 }
 
 /** Reads what a desk added to the address of the way back. Returns the election that it is about, if this browser knows it. */
@@ -67,21 +100,23 @@ export function readArrival(
   hash: string,
   keys: Keys,
 ): { readonly election?: string | undefined; readonly arrival: Arrival } {
-  const [, name, value = ''] = /^#(log-in(?:-refused)?)=(.*)$/s.exec(hash) ?? []
+  const [, name, value = ''] = /^#(log-in(?:-refused|-reference)?)=(.*)$/s.exec(hash) ?? []
   const refused = (code: string, message: string): Arrival => ({
     kind: 'refused',
     code: code as DeskFailure['code'],
     message,
   })
-  if (name !== 'log-in')
+  if (name !== 'log-in' && name !== 'log-in-reference')
     return {
       election: keys.newest()?.election,
       arrival: refused(value, 'the enrolment desk sent the voter back without a log-in'),
     }
-  const key = keys.byNonce(nonceIn(value))
+  const [nonce = '', reference = ''] = value.split('.')
+  const logIn: LogIn = name === 'log-in' ? { token: value } : { reference }
+  const key = keys.byNonce(name === 'log-in' ? nonceIn(value) : nonce)
   return key === undefined
     ? { arrival: refused('lost', 'no stored key belongs to this log-in') }
-    : { election: key.election, arrival: { kind: 'under-way', token: value } }
+    : { election: key.election, arrival: { kind: 'under-way', ...logIn } }
 }
 
 /** The nonce in an ID token (a JSON Web Token, RFC 7519). The desks check the signature. */
@@ -95,7 +130,7 @@ function nonceIn(token: string): string {
 }
 
 /** Hands the entry in at all desks, and keeps their receipts. */
-export async function handIn(state: State, token: string): Promise<void> {
+export async function handIn(state: State, logIn: LogIn): Promise<void> {
   const { visit, keys } = state
   const key = keyOf(state)
   if (key === undefined) return
@@ -103,20 +138,25 @@ export async function handIn(state: State, token: string): Promise<void> {
     state.arrival = arrival
     visit.replace({ name: 'enrolment', view: arrival === undefined ? 'key' : 'log-in' })
   }
-  show({ kind: 'under-way', token })
-  const { entry, desks } = key
+  show({ kind: 'under-way', ...logIn })
+  const { entry, desks, desk = '' } = key
+  let token = 'token' in logIn ? logIn.token : undefined
   try {
-    const { receipts, refusals } = await (await clientOf(visit)).handIn({ entry, token, desks })
-    const refusal = gravest(refusals, receipts.length > 0)
+    const client = await clientOf(visit)
+    token = 'token' in logIn ? logIn.token : await client.takeToken({ desk, reference: logIn.reference })
+    const { receipts, refusals } = await client.handIn({ entry, token, desks })
+    const refusal = gravest({ receipts, refusals }, key)
     if (refusal === undefined) {
       keys.keep({ ...key, receipts })
       return show(undefined)
     }
+    const hosts = contestingHosts(refusals)
+    if (hosts.length > 0) keys.keep({ ...key, contested: { desk, hosts } })
     const { code, message } = refusal
     show({ kind: 'refused', code, message, token: PASSING.has(code) ? token : undefined })
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
-    show({ kind: 'refused', code: 'unreachable', message, token })
+    show({ kind: 'refused', code: token === undefined ? 'not-logged-in' : 'unreachable', message, token })
   }
 }
 
@@ -126,8 +166,22 @@ const PASSING: ReadonlySet<DeskFailure['code']> = new Set(['busy', 'provider-dow
 /** Refusals of one desk that hold although others gave a receipt: the registrars compare all entries. */
 const BINDING: readonly DeskFailure['code'][] = ['log-in-used', 'newer-entry']
 
-/** What the voter must know of several refusals: first what only people can put right. Undefined if the entry stands. */
-function gravest(refusals: readonly DeskFailure[], hasReceipt: boolean): DeskFailure | undefined {
+/** The hosts of the desks that say that another entry stands. One desk can have many addresses. */
+function contestingHosts(refusals: readonly DeskFailure[]): readonly string[] {
+  return refusals.filter(({ code }) => BINDING.includes(code)).map(({ desk }) => new URL(desk).host)
+}
+
+/**
+ * What the voter must know of several refusals: first what only people can put right. Undefined if the entry stands.
+ * A desk that knows of another entry after log-ins at two different desks is ignored, or it could keep the voter out.
+ */
+export function gravest(
+  { receipts, refusals }: HandedIn,
+  { desk, contested }: Pick<Key, 'desk' | 'contested'>,
+): DeskFailure | undefined {
+  const hasReceipt = receipts.length > 0
+  const liars = contested !== undefined && contested.desk !== desk ? contested.hosts : []
+  if (hasReceipt && contestingHosts(refusals).every((host) => liars.includes(host))) return undefined
   const order: readonly DeskFailure['code'][] = hasReceipt
     ? BINDING
     : [

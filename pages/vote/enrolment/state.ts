@@ -10,7 +10,13 @@ export type Desks =
   | { readonly kind: 'asking' | 'away' }
   /** No desk is for this election, so its voters have letters. */
   | { readonly kind: 'none' }
-  | { readonly kind: 'there'; readonly address: string; readonly notice: DeskNotice }
+  /** The voter logs in at `address`. The entry goes to `all`. */
+  | {
+      readonly kind: 'there'
+      readonly address: string
+      readonly notice: DeskNotice
+      readonly all: readonly string[]
+    }
 
 /** Whether letters can be exchanged for keys now. */
 export type Letters =
@@ -26,9 +32,12 @@ export type Letters =
       readonly exchanges: readonly string[]
     }
 
+/** What a voter brings back from a log-in. Older desks send the token itself. */
+export type LogIn = { readonly token: string } | { readonly reference: string }
+
 /** A log-in from which the voter has come back. */
 export type Arrival =
-  | { readonly kind: 'under-way'; readonly token: string }
+  | ({ readonly kind: 'under-way' } & LogIn)
   /** `token` is there as long as the entry can be handed in again without a further log-in. */
   | {
       readonly kind: 'refused'
@@ -72,7 +81,10 @@ export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key
 
 /** The key with which the voter can still enrol or vote. */
 export function usableKey(state: State): Key | undefined {
-  return state.isVoid === true ? undefined : keyOf(state)
+  const key = keyOf(state)
+  // A desk that has seen the entry could hand it in ahead of the voter, and then replace it (`enrolment/book.ts`).
+  const isSpent = key?.contested !== undefined && key.receipts.length === 0
+  return state.isVoid === true || isSpent ? undefined : key
 }
 
 /** Whether an enrolment desk has the key's entry, or an exchange may have the key. */

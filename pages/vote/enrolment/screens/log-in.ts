@@ -25,7 +25,7 @@ export function logInScreen(state: State, arrival: Arrival): Screen {
       element(
         'div',
         { class: 'actions' },
-        token !== undefined && button(texts.tryAgain, () => handIn(state, token)),
+        token !== undefined && button(texts.tryAgain, () => handIn(state, { token })),
         button(visit.texts().toStart, () => visit.begin(state.election.uuid), {
           class: token === undefined ? false : 'plain',
         }),

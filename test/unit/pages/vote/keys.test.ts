@@ -57,7 +57,11 @@ describe("a voter's keys", () => {
       election: 'a',
       arrival: { kind: 'under-way', token: hash.slice('#log-in='.length) },
     })
-    for (const lost of [logInWith('another'), '#log-in=', '#log-in=a.b.c']) {
+    assert.deepEqual(readArrival('#log-in-reference=nonce of a.ff', keys), {
+      election: 'a',
+      arrival: { kind: 'under-way', reference: 'ff' },
+    })
+    for (const lost of [logInWith('another'), '#log-in-reference=another.ff', '#log-in=', '#log-in=a.b.c']) {
       const { election, arrival } = readArrival(lost, keys)
       assert.deepEqual([election, arrival.kind === 'refused' && arrival.code], [undefined, 'lost'])
     }

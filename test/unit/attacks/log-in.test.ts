@@ -1,0 +1,137 @@
+/** What the next person at a shared device, or one enrolment desk, tries with a voter's log-in. */
+import { strict as assert } from 'node:assert'
+import {
+  type DeskFailure,
+  type DeskNotice,
+  type DeskReceipt,
+  logInAddress,
+  takeToken,
+} from '../../../client/index.ts'
+import { PERSON_BURST, REFERENCE_MS, REFERENCES_MAX } from '../../../enrolment/limits.ts'
+import { References } from '../../../enrolment/references.ts'
+import { chooseDesk, gravest } from '../../../pages/vote/enrolment/log-in.ts'
+import { anEnrolmentDesk, type TestDesk } from '../../support/enrolment-desk.ts'
+import { anIdentityProvider, type IdentityProvider, logInByForm } from '../../support/identity-provider.ts'
+import { anOpenEntry, type OpenEntry } from '../../support/log-in-entries.ts'
+
+describe('the token of a log-in', () => {
+  it("is not in an address of the browser's history, and its reference is valid once", async () => {
+    const provider = await anIdentityProvider({ ada: { email: 'ada@x.example' } })
+    const desk = await anEnrolmentDesk({ provider, voters: 'name,email\nAda,ada@x.example\n' })
+    try {
+      const open = anOpenEntry(desk.terms)
+      const door = logInAddress(desk.address, open.nonce, 'http://127.0.0.1:9/back', { isByReference: true })
+      const { hash } = await logInByForm(door, 'ada')
+      assert.match(hash, new RegExp(`^#log-in-reference=${open.nonce}\\.[0-9a-f]{64}$`))
+      const logIn = { desk: desk.address, reference: hash.slice(-64) }
+      const body = JSON.stringify(open.with(await takeToken(logIn)))
+      assert.equal((await fetch(`${desk.address}entries`, { method: 'POST', body })).status, 200)
+      await assert.rejects(takeToken(logIn), { code: 'desk-failed', message: /used before/ })
+      assert.equal((await fetch(`${desk.address}token`, { method: 'POST', body: 'null' })).status, 400)
+    } finally {
+      await desk.stop()
+      await provider.stop()
+    }
+  })
+
+  it('waits for a limited time, and among a limited number', () => {
+    let now = 0
+    const references = new References(() => now)
+    const [first, second, third, fourth] = Array.from({ length: REFERENCES_MAX + 1 }, (_, i) =>
+      references.keep(`${i}`),
+    )
+    assert.deepEqual([references.take(first!), references.take(second!)], [undefined, '1'])
+    now = REFERENCE_MS
+    assert.equal(references.take(third!), '2')
+    now += 1
+    assert.equal(references.take(fourth!), undefined)
+  })
+})
+
+describe("the voters' page, when one desk cheats", () => {
+  const [A, B, C] = ['https://a.example/', 'https://b.example/', 'https://c.example/'] as const
+  const aDesk = (
+    address: string,
+    changes: Partial<DeskNotice> = {},
+  ): { address: string; notice: DeskNotice } => ({
+    address,
+    notice: { opensAt: 0, closesAt: Number.MAX_SAFE_INTEGER, desks: [A, B, C], ...changes } as DeskNotice,
+  })
+
+  it('sends the entry to all desks although that desk names only itself', () => {
+    assert.deepEqual(chooseDesk([aDesk(A, { desks: [A] }), aDesk(B)], undefined)?.all, [A, B, C])
+  })
+
+  it('logs in at another desk if that one says that it is closed, or if the last log-in went there', () => {
+    assert.equal(chooseDesk([aDesk(A, { closesAt: 1 }), aDesk(B)], undefined)?.address, B)
+    const chosen = [undefined, A, B].map((last) => chooseDesk([aDesk(A), aDesk(B)], last)?.address)
+    assert.deepEqual(chosen, [A, B, A])
+  })
+
+  it('believes a desk that knows of another entry, but not after log-ins at two different desks', () => {
+    const receipts = [A, B].map((desk) => ({ desk }) as DeskReceipt)
+    const refusals: DeskFailure[] = [{ desk: `${C}alias/`, code: 'log-in-used', message: '' }]
+    const contested = { desk: A, hosts: ['c.example'] }
+    const keys = [{ desk: A }, { desk: A, contested }, { desk: B, contested }]
+    assert.deepEqual(
+      keys.map((key) => gravest({ receipts, refusals }, key)?.code),
+      ['log-in-used', 'log-in-used', undefined],
+    )
+  })
+})
+
+describe('a desk that gets log-ins of a voter for tickets of its own', () => {
+  const START = 2_000_000_000
+  let provider: IdentityProvider
+  let honest: TestDesk
+  let seconds: number
+  beforeEach(async () => {
+    seconds = START
+    provider = await anIdentityProvider({})
+    const dependencies = { now: () => 1000 * seconds }
+    honest = await anEnrolmentDesk({
+      provider,
+      voters: 'name,email\nAda,ada@x.example\n',
+      others: [1, 2],
+      dependencies,
+    })
+  })
+  afterEach(() => Promise.all([honest.stop(), provider.stop()]))
+
+  /** Hands an entry of Ada in at the honest desk. Both times are seconds after the start. */
+  async function handIn(
+    entry: OpenEntry,
+    loggedIn: number,
+    arrives: number,
+    aud = 'desk-2',
+  ): Promise<string> {
+    const times = { auth_time: START + loggedIn, iat: START + loggedIn }
+    const token = await provider.token({ email: 'ada@x.example', aud, nonce: entry.nonce, ...times })
+    seconds = START + arrives
+    const answer = await fetch(`${honest.address}entries`, {
+      method: 'POST',
+      body: JSON.stringify(entry.with(token)),
+    })
+    return answer.ok ? 'receipt' : ((await answer.json()) as { readonly code: string }).code
+  }
+
+  it("cannot replace or cancel the voter's entry at another desk with them", async () => {
+    const [own, taken, newDevice] = [1, 2, 3].map(() => anOpenEntry(honest.terms))
+    assert.equal(await handIn(own!, 10, 30), 'receipt')
+    for (const loggedIn of [10, 20, 30]) assert.equal(await handIn(taken!, loggedIn, 40), 'log-in-used')
+    assert.equal(honest.book.standing(0), own!.nonce)
+    // The voter comes to that desk again, with the same key.
+    assert.equal(await handIn(own!, 50, 70), 'receipt')
+    assert.equal(await handIn(taken!, 60, 80), 'log-in-used')
+    assert.equal(await handIn(newDevice!, 71, 90), 'receipt')
+  })
+
+  it('is found out if it hands them in first, and cannot use up what the voter may hand in', async () => {
+    const [own, taken, another] = [1, 2, 3].map(() => anOpenEntry(honest.terms))
+    assert.equal(await handIn(taken!, 10, 11), 'receipt')
+    for (let i = 0; i < PERSON_BURST; i++) await handIn(another!, 10, 11)
+    assert.equal(await handIn(own!, 20, 21), 'log-in-used')
+    assert.equal(await handIn(own!, 30, 31, 'desk-3'), 'receipt')
+    assert.equal(honest.book.standing(0), own!.nonce)
+  })
+})

@@ -2,7 +2,7 @@
 
 import type { Custody } from '../api.ts'
 import { type Reader, readElection } from '../reads.ts'
-import { custodyOf } from '../records/custody.ts'
+import { custodyOf } from '../custody/holders.ts'
 import { readGenesis } from './offices.ts'
 
 /** Reads an election and the holders of the network's offices, and compares their keys. */

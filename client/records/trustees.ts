@@ -22,10 +22,10 @@ import {
 import { holderText } from '../custody/index.ts'
 import { isoTime } from '../time.ts'
 import type { ElectionWithCeremony } from '../types.ts'
-import { keyHolder, type Offices } from './custody.ts'
+import { keyHolder, type Offices } from '../custody/holders.ts'
 
 export type { Custody, KeyHolder } from '../api.ts'
-export * from './custody.ts'
+export * from '../custody/holders.ts'
 
 /** Names that a sentence lists. Further names are only counted. */
 const NAMED = 8

@@ -159,7 +159,7 @@ async function conclude(outcome: DemoOutcome, context: Context): Promise<object>
     `\nThe audit of the archive:\n\n${checksTable(audit.report.checks)}`,
     '',
     `${voters.length} voters cast ${outcome.ballots} ballots; the last ballot of each counts. The count in the clear ${count}.`,
-    `The key: ${outcome.trustees}. The whole key was never in one place.`,
+    `The key: ${outcome.trustees}.`,
     `The archive: ${here(archive)} (Belenios' format, ${audit.summary.ballotsPerSecond} ballots/s audited)`,
   )
   const summary = {

@@ -70,8 +70,7 @@ export const COUNT_TEXTS = {
   givenOrder: 'the order that was given for ties',
   votesInRound: (round: string) => `the votes in round ${round}`,
 
-  exchange:
-    'Voters exchange their tickets here for credentials that nobody can link to a person. Nobody votes here.',
+  exchange: 'Voters exchange their tickets here for credentials that have no names. Nobody votes here.',
   exchanged: (count: string) => `Credentials exchanged: ${count}`,
   ballotsWithNumbers: (all: string, blank: string): string =>
     `${all} ${all === '1' ? 'ballot' : 'ballots'} with a number for each answer, ${blank} blank`,

@@ -1,8 +1,8 @@
 /** Reads who can decrypt an election. Pages load it on demand. */
 
 import type { Custody } from '../api.ts'
-import { type Reader, readElection } from '../reads.ts'
 import { custodyOf } from '../custody/holders.ts'
+import { type Reader, readElection } from '../reads.ts'
 import { readGenesis } from './offices.ts'
 
 /** Reads an election and the holders of the network's offices, and compares their keys. */

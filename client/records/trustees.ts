@@ -19,10 +19,10 @@ import {
   placeOfOwner,
   stepText,
 } from '../../ledger/index.ts'
+import { keyHolder, type Offices } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
 import { isoTime } from '../time.ts'
 import type { ElectionWithCeremony } from '../types.ts'
-import { keyHolder, type Offices } from '../custody/holders.ts'
 
 export type { Custody, KeyHolder } from '../api.ts'
 export * from '../custody/holders.ts'

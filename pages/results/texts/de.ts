@@ -177,7 +177,7 @@ export const TEXTS: Texts = {
     here: 'Hier nachzählen',
     soFar: 'Die bisherigen Stimmzettel prüfen',
     story:
-      'Ihr Gerät kann alle Stimmzettel noch einmal zählen und jeden Beweis prüfen. So müssen Sie niemandem vertrauen. Dafür wird kein Stimmzettel entschlüsselt.',
+      'Ihr Gerät kann alle elektronischen Stimmzettel noch einmal zählen und jeden Beweis prüfen. Dafür wird kein Stimmzettel entschlüsselt.',
     size: (ballots, _count, size) =>
       `Anzahl der Stimmzettel im Protokoll: ${ballots}. Ihr Gerät lädt etwa ${size} von den Servern.`,
     fileHeading: 'Eine Datei nachzählen',
@@ -285,7 +285,7 @@ export const TEXTS: Texts = {
     atEarliest: (time) => `${time} oder danach`,
     days: 'Stimmzettel nach Tagen',
     daysStory:
-      'Tage mit wenigen Stimmzetteln sind mit anderen zusammengefasst, damit niemand herausfinden kann, wann jemand abgestimmt hat. Ein Tag beginnt um 00:00 Uhr UTC.',
+      'Tage mit wenigen Stimmzetteln sind mit anderen zusammengefasst. Ein Tag beginnt um 00:00 Uhr UTC.',
     day: 'Tage',
     ballots: 'Stimmzettel',
     proofs: 'Unterschriften, für Fachleute',

@@ -145,7 +145,7 @@ export const TEXTS = {
     /** For an election without a result. */
     soFar: 'Check the ballots so far',
     story:
-      'Your device can count all ballots again and check every proof. So you need not trust anybody. No ballot is decrypted for this.',
+      'Your device can count all electronic ballots again and check every proof. No ballot is decrypted for this.',
     /** The number of ballots comes as a value, too, for languages with several plural forms. */
     size: (ballots: string, count: number, size: string): string =>
       `The record has ${ballots} ${count === 1 ? 'ballot' : 'ballots'}. Your device loads about ${size} from the servers.`,
@@ -231,8 +231,7 @@ export const TEXTS = {
     atLatest: (time: string) => `${time}, or before`,
     atEarliest: (time: string) => `${time}, or later`,
     days: 'Ballots by day',
-    daysStory:
-      'Days with few ballots are put together with others, so that nobody can find out when somebody voted. A day begins at 00:00 UTC.',
+    daysStory: 'Days with few ballots are put together with others. A day begins at 00:00 UTC.',
     day: 'Days',
     ballots: 'Ballots',
     proofs: 'Signatures, for experts',

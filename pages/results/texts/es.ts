@@ -180,7 +180,7 @@ export const TEXTS: Texts = {
     here: 'Hacer el recuento aquí',
     soFar: 'Comprobar las papeletas recibidas hasta ahora',
     story:
-      'Su dispositivo puede contar de nuevo todas las papeletas y comprobar cada prueba. Así no tiene que fiarse de nadie. Para esto no se descifra ninguna papeleta.',
+      'Su dispositivo puede contar de nuevo todas las papeletas electrónicas y comprobar cada prueba. Para esto no se descifra ninguna papeleta.',
     size: (ballots, _count, size) =>
       `Número de papeletas en el registro: ${ballots}. Su dispositivo carga unos ${size} de los servidores.`,
     fileHeading: 'Recuento de un archivo',
@@ -286,8 +286,7 @@ export const TEXTS: Texts = {
     atLatest: (time) => `${time}, o antes`,
     atEarliest: (time) => `${time}, o después`,
     days: 'Papeletas por día',
-    daysStory:
-      'Los días con pocas papeletas se agrupan con otros, para que nadie pueda averiguar cuándo votó alguien. Un día empieza a las 00:00 UTC.',
+    daysStory: 'Los días con pocas papeletas se agrupan con otros. Un día empieza a las 00:00 UTC.',
     day: 'Días',
     ballots: 'Papeletas',
     proofs: 'Firmas, para especialistas',

@@ -180,7 +180,7 @@ export const TEXTS: Texts = {
     here: 'Recompter ici',
     soFar: 'Vérifier les bulletins reçus jusqu’ici',
     story:
-      'Votre appareil peut compter à nouveau tous les bulletins et vérifier chaque preuve. Vous n’avez donc à faire confiance à personne. Aucun bulletin n’est déchiffré pour cela.',
+      'Votre appareil peut compter à nouveau tous les bulletins électroniques et vérifier chaque preuve. Aucun bulletin n’est déchiffré pour cela.',
     size: (ballots, _count, size) =>
       `Nombre de bulletins dans le registre : ${ballots}. Votre appareil charge environ ${size} depuis les serveurs.`,
     fileHeading: 'Recompter un fichier',
@@ -287,8 +287,7 @@ export const TEXTS: Texts = {
     atLatest: (time) => `${time}, ou avant`,
     atEarliest: (time) => `${time}, ou après`,
     days: 'Bulletins par jour',
-    daysStory:
-      'Les jours avec peu de bulletins sont regroupés avec d’autres, pour que personne ne puisse savoir quand quelqu’un a voté. Un jour commence à 00:00 UTC.',
+    daysStory: 'Les jours avec peu de bulletins sont regroupés avec d’autres. Un jour commence à 00:00 UTC.',
     day: 'Jours',
     ballots: 'Bulletins',
     proofs: 'Signatures, pour les spécialistes',

@@ -162,7 +162,7 @@ export const TEXTS: Texts = {
   doneHelp: 'Ihr Stimmzettel ist angekommen und zählt.',
   receipt: 'Ihre Quittung',
   receiptWhy:
-    'Mit der Quittung können Sie jederzeit prüfen, ob Ihr Stimmzettel noch zählt. Niemand kann daraus sehen, was Sie gewählt haben. Ihre Stimme zählt auch ohne sie.',
+    'Mit der Quittung können Sie jederzeit prüfen, ob Ihr Stimmzettel noch zählt. Sie zeigt nicht, was Sie gewählt haben. Ihre Stimme zählt auch ohne sie.',
   saveReceipt: 'Quittung speichern',
   print: 'Drucken',
   receiptFile: 'Quittung',

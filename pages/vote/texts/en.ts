@@ -165,7 +165,7 @@ export const TEXTS = {
   doneHelp: 'Your ballot has arrived, and it counts.',
   receipt: 'Your receipt',
   receiptWhy:
-    'With the receipt you can check at any time that your ballot still counts. Nobody can see from it what you chose. Your vote counts without it, too.',
+    'With the receipt you can check at any time that your ballot still counts. It does not show what you chose. Your vote counts without it, too.',
   saveReceipt: 'Save the receipt',
   print: 'Print',
   receiptFile: 'receipt',

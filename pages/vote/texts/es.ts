@@ -155,7 +155,7 @@ export const TEXTS: Texts = {
   doneHelp: 'Su papeleta ha llegado, y cuenta.',
   receipt: 'Su recibo',
   receiptWhy:
-    'Con el recibo puede comprobar en cualquier momento que su papeleta sigue contando. Nadie puede ver en él lo que ha elegido. Su voto cuenta también sin él.',
+    'Con el recibo puede comprobar en cualquier momento que su papeleta sigue contando. No muestra lo que ha elegido. Su voto cuenta también sin él.',
   saveReceipt: 'Guardar el recibo',
   print: 'Imprimir',
   receiptFile: 'recibo',

@@ -164,7 +164,7 @@ export const TEXTS: Texts = {
   doneHelp: 'Votre bulletin est arrivé, et il compte.',
   receipt: 'Votre reçu',
   receiptWhy:
-    'Avec le reçu, vous pouvez vérifier à tout moment que votre bulletin compte encore. Personne ne peut y voir ce que vous avez choisi. Votre vote compte aussi sans lui.',
+    'Avec le reçu, vous pouvez vérifier à tout moment que votre bulletin compte encore. Il ne montre pas ce que vous avez choisi. Votre vote compte aussi sans lui.',
   saveReceipt: 'Enregistrer le reçu',
   print: 'Imprimer',
   receiptFile: 'reçu',

@@ -2,7 +2,7 @@
   - heading "The ferry" [level=1]
   - paragraph: You can exchange your letter from TIME.
   - paragraph: Keep the letter with your voting code until then.
-  - paragraph: You get a key for your letter, and vote with the key when the vote begins. This device makes the key, so nobody can link it to your name, not even the office that sent the letter.
+  - paragraph: You get a key for your letter, and vote with the key when the vote begins. This device makes the key, so the office that sent the letter cannot link it to your name, unless the trustees help it against the rules.
   - list:
     - listitem:
       - button "Check my ballot"

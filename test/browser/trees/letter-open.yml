@@ -1,7 +1,7 @@
 - main:
   - heading "The ferry" [level=1]
   - paragraph: Exchange your letter until TIME.
-  - paragraph: You get a key for your letter, and vote with the key when the vote begins. This device makes the key, so nobody can link it to your name, not even the office that sent the letter.
+  - paragraph: You get a key for your letter, and vote with the key when the vote begins. This device makes the key, so the office that sent the letter cannot link it to your name, unless the trustees help it against the rules.
   - button "Exchange my letter"
   - list:
     - listitem:

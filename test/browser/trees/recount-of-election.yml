@@ -1,6 +1,6 @@
 - main:
   - 'heading "Recount: Town vote" [level=1]'
-  - paragraph: Your device can count all ballots again and check every proof. So you need not trust anybody. No ballot is decrypted for this.
+  - paragraph: Your device can count all electronic ballots again and check every proof. No ballot is decrypted for this.
   - paragraph: The record has 2 ballots. Your device loads about SIZE from the servers.
   - paragraph:
     - button "Recount here"

@@ -70,7 +70,7 @@ export const TEXTS: CountTexts = {
   votesInRound: (round) => `die Stimmen in Runde ${round}`,
 
   exchange:
-    'Hier tauschen die Wählenden ihre Berechtigung gegen Zugangscodes, die niemand einer Person zuordnen kann. Abgestimmt wird hier nicht.',
+    'Hier tauschen die Wählenden ihre Berechtigung gegen Zugangscodes ohne Namen. Abgestimmt wird hier nicht.',
   exchanged: (count) => `Eingetauschte Zugangscodes: ${count}`,
   ballotsWithNumbers: (all, blank) =>
     `Stimmzettel mit einer Zahl für jede Antwort: ${all}, davon leer: ${blank}`,

@@ -67,8 +67,7 @@ export const TEXTS: CountTexts = {
   givenOrder: 'el orden fijado para los empates',
   votesInRound: (round) => `los votos de la ronda ${round}`,
 
-  exchange:
-    'Aquí los votantes canjean su derecho de voto por códigos que nadie puede atribuir a una persona. Aquí no se vota.',
+  exchange: 'Aquí los votantes canjean su derecho de voto por códigos sin nombre. Aquí no se vota.',
   exchanged: (count) => `Códigos de votación canjeados: ${count}`,
   ballotsWithNumbers: (all, blank) =>
     `Papeletas con un número para cada respuesta: ${all}; en blanco: ${blank}`,

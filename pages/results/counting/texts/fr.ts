@@ -69,8 +69,7 @@ export const TEXTS: CountTexts = {
   givenOrder: 'l’ordre fixé pour les égalités',
   votesInRound: (round) => `les voix du tour ${round}`,
 
-  exchange:
-    'Ici, les électeurs échangent leur droit de vote contre des codes que personne ne peut attribuer à quelqu’un. On ne vote pas ici.',
+  exchange: 'Ici, les électeurs échangent leur droit de vote contre des codes sans nom. On ne vote pas ici.',
   exchanged: (count) => `Codes de vote échangés : ${count}`,
   ballotsWithNumbers: (all, blank) =>
     `Bulletins avec un nombre pour chaque réponse : ${all}, dont blancs : ${blank}`,

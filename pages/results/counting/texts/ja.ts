@@ -65,8 +65,7 @@ export const TEXTS: CountTexts = {
   givenOrder: '同点のために決めておいた順番',
   votesInRound: (round) => `第 ${round} 回の票数`,
 
-  exchange:
-    'ここでは、有権者が投票する権利を、誰のものか分からない投票コードと交換します。ここで投票は行いません。',
+  exchange: 'ここでは、有権者が投票する権利を、名前のない投票コードと交換します。ここで投票は行いません。',
   exchanged: (count) => `交換された投票コード：${count}`,
   ballotsWithNumbers: (all, blank) => `各回答に数字を付けた投票：${all} 票（白票 ${blank}）`,
   noMethod:

@@ -100,7 +100,7 @@ export const TEXTS: Texts = {
   letterFrom: (time) => `Sie können Ihren Brief eintauschen ab ${time}.`,
   letterUntil: (time) => `Tauschen Sie Ihren Brief ein bis ${time}.`,
   letterWhy:
-    'Für Ihren Brief bekommen Sie einen Schlüssel, und mit dem stimmen Sie ab, wenn die Abstimmung beginnt. Dieses Gerät erzeugt den Schlüssel, deshalb kann ihn niemand mit Ihrem Namen verbinden, auch nicht die Stelle, die den Brief geschickt hat.',
+    'Für Ihren Brief bekommen Sie einen Schlüssel, und mit dem stimmen Sie ab, wenn die Abstimmung beginnt. Dieses Gerät erzeugt den Schlüssel, deshalb kann ihn der Absender des Briefs nicht mit Ihrem Namen verbinden, außer die Treuhänder helfen ihm gegen die Regeln.',
   exchange: 'Brief eintauschen',
   exchanging: 'Ihr Brief wird eingetauscht',
   exchangingHelp: 'Das kann eine Minute dauern. Schließen Sie diese Seite noch nicht.',

@@ -101,7 +101,7 @@ export const TEXTS = {
   letterFrom: (time: string) => `You can exchange your letter from ${time}.`,
   letterUntil: (time: string) => `Exchange your letter until ${time}.`,
   letterWhy:
-    'You get a key for your letter, and vote with the key when the vote begins. This device makes the key, so nobody can link it to your name, not even the office that sent the letter.',
+    'You get a key for your letter, and vote with the key when the vote begins. This device makes the key, so the office that sent the letter cannot link it to your name, unless the trustees help it against the rules.',
   exchange: 'Exchange my letter',
   exchanging: 'Your letter is being exchanged',
   exchangingHelp: 'This can take a minute. Do not close this page yet.',

@@ -96,7 +96,7 @@ export const TEXTS: Texts = {
   letterFrom: (time) => `Puede cambiar su carta a partir del ${time}.`,
   letterUntil: (time) => `Cambie su carta hasta el ${time}.`,
   letterWhy:
-    'Por su carta recibe una clave, y con ella vota cuando empiece la votación. Este dispositivo crea la clave, así que nadie puede relacionarla con su nombre, ni siquiera la oficina que envió la carta.',
+    'Por su carta recibe una clave, y con ella vota cuando empiece la votación. Este dispositivo crea la clave, así que la oficina que envió la carta no puede relacionarla con su nombre, salvo que los custodios la ayuden contra las reglas.',
   exchange: 'Cambiar mi carta',
   exchanging: 'Su carta se está cambiando',
   exchangingHelp: 'Puede tardar un minuto. No cierre todavía esta página.',

@@ -98,7 +98,7 @@ export const TEXTS: Texts = {
   letterFrom: (time) => `Vous pouvez échanger votre lettre à partir du ${time}.`,
   letterUntil: (time) => `Échangez votre lettre jusqu’au ${time}.`,
   letterWhy:
-    'En échange de votre lettre, vous recevez une clé, avec laquelle vous voterez quand le vote commencera. C’est cet appareil qui crée la clé : personne ne peut donc la relier à votre nom, pas même le service qui a envoyé la lettre.',
+    'En échange de votre lettre, vous recevez une clé, avec laquelle vous voterez quand le vote commencera. C’est cet appareil qui crée la clé : le service qui a envoyé la lettre ne peut donc pas la relier à votre nom, sauf si les dépositaires l’aident contre les règles.',
   exchange: 'Échanger ma lettre',
   exchanging: 'Votre lettre est en cours d’échange',
   exchangingHelp: 'Cela peut prendre une minute. Ne fermez pas encore cette page.',

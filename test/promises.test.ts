@@ -1,9 +1,16 @@
 /** What ran against an earlier release keeps running: nothing that it offered is missing today. */
 import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import type { Command, Option } from 'commander'
 import { createProgram } from '../cli/program.ts'
-import { SETTING_NAMES } from '../node/home/settings.ts'
+import { readSettings } from '../enrolment/settings.ts'
+import { checkSettings, SETTING_NAMES } from '../node/home/settings.ts'
+import { openKeys } from '../pages/vote/enrolment/keys.ts'
+import { openOwnBallots } from '../pages/vote/receipts.ts'
 import { RELEASES, type Released } from './promises/released.ts'
+import { releasedFiles } from './support/old-database.ts'
+import { inTemporaryDirectory } from './support/temporary-directory.ts'
 
 const ENTRIES: Readonly<Record<keyof Released['exports'], () => Promise<object>>> = {
   election: () => import('../election/index.ts'),
@@ -78,3 +85,24 @@ function offers(released: Released): void {
     )
   })
 }
+
+describe('what people wrote for 30508cf, or its pages kept', () => {
+  const fileOf = (name: string): string => join(import.meta.dirname, 'promises', `30508cf-${name}.yaml`)
+
+  it('is read: every setting of a node, of its pages and of an enrolment desk', async () => {
+    assert.deepEqual(checkSettings(readFileSync(fileOf('node'))).faults, [])
+    assert.equal((await readSettings(fileOf('enrolment'))).contact, 'Town hall')
+  })
+
+  it("is read: a voter's key and receipt in a browser", () =>
+    inTemporaryDirectory(async (directory) => {
+      releasedFiles(directory, '30508cf')
+      const read = (name: string): string => readFileSync(join(directory, name), 'utf8')
+      const items = JSON.parse(read('local-storage.json'))
+      const storage = { getItem: (name: string) => items[name] ?? null } as Storage
+      const { logIn, ranked } = JSON.parse(read('ids.json'))
+      const key = openKeys(() => storage).of(logIn)
+      assert.deepEqual([key?.code, key?.receipts.length], [read('logIn-Ada.txt').trim(), 1])
+      assert.equal(openOwnBallots(() => storage).of(ranked)?.arrived?.receipt, read('ranked.receipt'))
+    }))
+})

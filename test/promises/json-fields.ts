@@ -27,5 +27,7 @@ export function isThere(value: unknown, [step, ...rest]: readonly string[]): boo
   // What the items of a list have says nothing about an answer without the list: those of one election have no electorates.
   if (next === undefined) return [step, ...rest].some((one) => one.endsWith('[]'))
   if (!step.endsWith('[]')) return isThere(next, rest)
-  return Array.isArray(next) && next.every((item) => isThere(item, rest))
+  // Lists and rankings came later than the fields of a choice. Only their questions have a type.
+  const isPromised = (item: object): boolean => name !== 'questions' || !('type' in item)
+  return Array.isArray(next) && next.filter(isPromised).every((item) => isThere(item, rest))
 }

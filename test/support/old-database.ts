@@ -1,7 +1,8 @@
-/** Unpacks the databases of older releases in `test/fixtures`, and the other files of the released version. */
+/** Unpacks the databases of older releases in `test/fixtures`, and the other files of the releases. */
 import { execFileSync } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { ReleaseName } from './released.ts'
 import { ROOT } from './source-files.ts'
 
 /** Unpacks the database of a schema version into a directory. Returns its path and its network's genesis file. */
@@ -18,9 +19,10 @@ export async function anOldDatabase(
 }
 
 /**
- * Unpacks what the released version wrote in each of its formats, and returns the directory. `test/fixtures/make-released.ts` describes the content.
+ * Unpacks what a release wrote in each of its formats, and returns the directory. `test/fixtures/make-105071f.ts` and
+ * `make-30508cf.ts` describe the contents.
  */
-export function releasedFiles(directory: string): string {
-  execFileSync('tar', ['-C', directory, '-xzf', join(ROOT, 'test', 'fixtures', 'released.tar.gz')])
+export function releasedFiles(directory: string, release: ReleaseName = '105071f'): string {
+  execFileSync('tar', ['-C', directory, '-xzf', join(ROOT, 'test', 'fixtures', `released-${release}.tar.gz`)])
   return directory
 }

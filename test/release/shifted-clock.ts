@@ -1,0 +1,41 @@
+/**
+ * One wall clock for a test and all processes that it starts, which the test can put forward. So elections last for
+ * hours, no command is late on a slow machine, and the test never waits for a time.
+ */
+import { renameSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+
+const START = Date.parse('2026-06-01T00:00:00Z')
+const HOOK = new URL('./shifted-date.mjs', import.meta.url)
+
+/** Returns the time of an hour on this clock, as drafts have it. */
+export function atHour(hour: number): string {
+  return new Date(START + hour * 3_600_000).toISOString()
+}
+
+/** Sets the clock to an hour, from which it runs on. */
+export type SetHour = (hour: number) => void
+
+/** Calls `use` while the clock is shifted. It begins at `firstHour`. */
+export function withShiftedClock<T>(firstHour: number, use: (setHour: SetHour) => Promise<T>): Promise<T> {
+  return inTemporaryDirectory(async (directory) => {
+    const file = join(directory, 'shift')
+    const { now } = Date
+    const setHour: SetHour = (hour) => {
+      writeFileSync(`${file}.new`, `${Date.parse(atHour(hour)) - now()}`)
+      renameSync(`${file}.new`, file)
+    }
+    setHour(firstHour)
+    const { shiftDate } = (await import(HOOK.href)) as { shiftDate(file: string): () => void }
+    const undo = shiftDate(file)
+    const { NODE_OPTIONS: options = '' } = process.env
+    process.env.NODE_OPTIONS = `${options} --import=${HOOK.href}?file=${encodeURIComponent(file)}`
+    try {
+      return await use(setHour)
+    } finally {
+      process.env.NODE_OPTIONS = options
+      undo()
+    }
+  })
+}

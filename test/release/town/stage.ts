@@ -1,0 +1,118 @@
+/** A directory in which one release of psephos runs commands and daemons. An observer sees everything they answer. */
+import { strict as assert } from 'node:assert'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { MAIN, type NodeProcess, psephosJson, startProcess, until } from '../../e2e/processes.ts'
+
+/** How long a test waits for anything before it fails. */
+export const WAIT_MS = 240_000
+
+/** Gets the name of a command or a route, and its answer: an object for JSON, otherwise the text. */
+export type Observer = (name: string, answer: unknown) => void
+
+/** What `election draft` prints. */
+export interface Drafted {
+  readonly election: string
+  readonly poll: string
+  readonly exchanges?: readonly { readonly uuid: string }[]
+}
+
+interface Result {
+  readonly result: readonly (readonly unknown[])[]
+  readonly counts?: readonly { readonly winners: readonly string[] }[]
+}
+
+/** What `election show` prints, as far as these tests read it. */
+interface Shown {
+  readonly phase: string
+  readonly ceremony?: { readonly step: string }
+}
+
+export class Stage {
+  readonly directory: string
+  readonly program: string
+  readonly #observe: Observer
+  readonly #running: NodeProcess[] = []
+
+  constructor(directory: string, program: string, observe: Observer = () => {}) {
+    this.directory = directory
+    this.program = program
+    this.#observe = observe
+  }
+
+  path(name: string): string {
+    return join(this.directory, name)
+  }
+
+  read(name: string): string {
+    return readFileSync(this.path(name), 'utf8')
+  }
+
+  /** Writes a text, or an object as JSON. */
+  write(name: string, content: string | object): void {
+    const text = typeof content === 'string' ? content : JSON.stringify(content)
+    writeFileSync(this.path(name), text, { mode: 0o600 })
+  }
+
+  /** Splits a command line, in which `./` begins the paths of the directory. */
+  words(line: string): readonly string[] {
+    return line.split(' ').map((word) => word.replace(/^\.\//, `${this.directory}/`))
+  }
+
+  /**
+   * Runs a command, and returns its JSON. Commands of this checkout run in the process of the test. `variant` tells the
+   * observer of answers that have other fields, such as those about another kind of election.
+   */
+  async run<T>(line: string, variant?: string): Promise<T> {
+    const options = this.program === MAIN ? {} : { program: this.program, limitMs: WAIT_MS }
+    const printed = await psephosJson<T>(this.words(line), options)
+    this.#observe(variant === undefined ? nameOf(line) : `${nameOf(line)}: ${variant}`, printed)
+    return printed
+  }
+
+  /** Starts a command that runs until {@link stop}. */
+  async start(line: string): Promise<NodeProcess> {
+    const started = await startProcess(line, this.words(line), this.program)
+    this.#running.push(started)
+    this.#observe(nameOf(line), JSON.parse(started.ready))
+    return started
+  }
+
+  /** Stops all processes, in the reverse order of starting. */
+  async stop(): Promise<void> {
+    for (const one of this.#running.splice(0).reverse()) await one.stop()
+  }
+
+  /** Requests an address, which must answer with this status. Returns the text. */
+  async get(name: string, address: string, status = 200, request: RequestInit = {}): Promise<string> {
+    const answer = await fetch(address, { redirect: 'manual', ...request })
+    const text = await answer.text()
+    assert.equal(answer.status, status, `${address}: ${text}`)
+    this.#observe(name, answer.headers.get('content-type')?.includes('json') ? JSON.parse(text) : text)
+    return text
+  }
+
+  /** Returns the votes for each question with choices or lists, and then the winners of each ranking. */
+  async outcome(network: string, uuid: string, variant?: string): Promise<readonly (readonly unknown[])[]> {
+    const { result, counts = [] } = await this.run<Result>(`election result ${uuid} ${network}`, variant)
+    const sums = result.slice(0, result.length - counts.length).map((votes) => votes.flat().map(Number))
+    return [...sums, ...counts.map(({ winners }) => winners)]
+  }
+
+  /** Waits until the trustees have made the key of an election, or until it is in a phase. */
+  async reach(network: string, goal: 'key' | 'open' | 'tallied', ...uuids: readonly string[]): Promise<void> {
+    for (const uuid of uuids) {
+      const isThere = async (): Promise<true | undefined> => {
+        const shown = await psephosJson<Shown>(this.words(`election show ${uuid} ${network}`))
+        assert.notEqual(shown.phase, 'abandoned', JSON.stringify(shown))
+        return (goal === 'key' ? shown.ceremony?.step === 'done' : shown.phase === goal) || undefined
+      }
+      await until(`${uuid} reaches "${goal}"`, isThere, WAIT_MS, 500)
+    }
+  }
+}
+
+/** The words of a command before its first argument or option. */
+function nameOf(line: string): string {
+  return /^[a-z]+(?: [a-z]+(?= |$))*/.exec(line)?.[0] ?? line
+}

@@ -1,0 +1,161 @@
+/** Daemons of 30508cf and of this release in one network, and its upgrade to protocol version 4 during elections. */
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { officialRefusals } from '../e2e/official-tool.ts'
+import { MAIN, psephos, requireBuild, until } from '../e2e/processes.ts'
+import { statusOf, testnet } from '../e2e/town.ts'
+import { requireBeleniosTool } from '../support/belenios-tool.ts'
+import { requireReleased } from '../support/released.ts'
+import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { type SetHour, withShiftedClock } from './shifted-clock.ts'
+import { DRAFTS, HOME, letterOf, REGISTRAR, voting } from './town/plan.ts'
+import { type Drafted, Stage, WAIT_MS } from './town/stage.ts'
+
+const SECOND = '--home ./town/node-2'
+/** How far ahead the upgrade is proposed. Ten blocks must remain after the approval, so a slow machine needs more. */
+const BLOCKS_AHEAD = [16, 40, 120]
+
+/** Both releases in one directory. */
+interface Releases {
+  readonly old: Stage
+  readonly young: Stage
+  readonly setHour: SetHour
+}
+
+/** The elections of the test. `early` ends before the upgrade. */
+type Ids = Readonly<Record<'early' | 'ranked' | 'exchanged' | 'exchange', string>>
+
+describe('30508cf and this release', function () {
+  this.timeout(900_000)
+  let released: string
+  before(function () {
+    requireBuild()
+    requireBeleniosTool(this)
+    released = requireReleased(this, '30508cf')
+  })
+
+  it('hold an election together, and this release ends a ranking and an exchange that span the upgrade', () =>
+    inTemporaryDirectory((directory) =>
+      withShiftedClock(0, async (setHour) => {
+        const both = { old: new Stage(directory, released), young: new Stage(directory, MAIN), setHour }
+        try {
+          const ids = await openElections(both)
+          await holdTogether(both, ids)
+          await both.old.stop()
+          await both.young.start(`start ${HOME}`)
+          await upgrade(both.young)
+          await assertOldClientStops(both.old, ids)
+          await finish(both, ids)
+        } finally {
+          await Promise.all([both.old.stop(), both.young.stop()])
+        }
+      }),
+    ))
+
+  it('make the same genesis file from the same cards and version, and this release joins with the older file', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [old, young] = [new Stage(directory, released), new Stage(directory, MAIN)]
+      await old.run('init --home ./city --name City --listen /ip4/127.0.0.1/tcp/7001 --unencrypted')
+      for (const office of ['administrator', 'registrar'])
+        await old.run(`keys create --office ${office} --name ${office} --out ./${office}.key --unencrypted`)
+      const offices = '--administrator ./administrator.card.json --registrar ./registrar.card.json'
+      const create = `genesis create --name Athens --card ./city/card.json ${offices}`
+      await old.run(`${create} --out ./old.json`)
+      const { protocolVersion } = await young.run<{ protocolVersion: number }>('genesis show ./old.json')
+      await young.run(`${create} --protocol ${protocolVersion} --out ./again.json`)
+      assert.equal(young.read('again.json'), old.read('old.json'))
+      await young.run('genesis join --home ./city ./old.json')
+    }))
+})
+
+/** Node 1 runs the old release, and node 2 this one. Every block and every decryption needs both. */
+async function openElections({ old, young, setHour }: Releases): Promise<Ids> {
+  await old.run((await testnet('./town', 2)).join(' '))
+  await Promise.all([old.start(`start ${HOME}`), young.start(`start ${SECOND}`)])
+  const draft = (by: Stage, name: string, file: object): Promise<Drafted> => {
+    by.write(`${name}.json`, { name, ...file })
+    return by.run(`election draft ./${name}.json --key ./town/administrator.key --yes ${HOME}`)
+  }
+  const questions = [DRAFTS.paper, DRAFTS.ranked].flatMap((one) => one?.questions ?? [])
+  const [early, ranked, exchanged] = await Promise.all([
+    draft(young, 'early', { ...DRAFTS.past, questions }),
+    draft(old, 'ranked', { ...DRAFTS.ranked }),
+    draft(old, 'exchanged', { ...DRAFTS.letters }),
+  ])
+  const exchange = exchanged.exchanges?.[0]?.uuid ?? ''
+  const ids = { early: early.election, ranked: ranked.election, exchanged: exchanged.election, exchange }
+  young.write('voters.csv', 'name\nAda\nBen\nCy\n')
+  const publish = async (by: Stage, name: keyof Ids): Promise<void> => {
+    await by.run(`credentials generate --voters ./voters.csv --election ${ids[name]} --out ./${name} --yes`)
+    await by.run(`roll publish ${ids[name]} ./${name}/roll.json ${REGISTRAR}`)
+  }
+  await Promise.all([publish(young, 'early'), publish(old, 'ranked'), publish(young, 'exchange')])
+  await young.reach(HOME, 'key', ...Object.values(ids))
+  setHour(2)
+  await young.reach(HOME, 'open', ids.early, ids.ranked, exchange)
+  return ids
+}
+
+async function holdTogether({ old, young, setHour }: Releases, ids: Ids): Promise<void> {
+  await Promise.all([
+    old.run(voting(ids.early, letterOf('early', 0), '[[1,0],[2,1,3]]')),
+    young.run(voting(ids.early, letterOf('early', 1), '[[1,0],[3,1,2]]')),
+    old.run(voting(ids.ranked, letterOf('ranked', 0), '[[2,3,1]]')),
+    old.run(exchanging(ids, 0)),
+  ])
+  setHour(4)
+  await young.reach(HOME, 'tallied', ids.early)
+  await Promise.all([old.run(`verify ${ids.early} ${SECOND}`), young.run(`verify ${ids.early} ${HOME}`)])
+}
+
+/** Has both validators decide on version 4, and waits for a block of it. */
+async function upgrade(stage: Stage): Promise<void> {
+  const status = (): ReturnType<typeof statusOf> => statusOf(stage.path('town/node-1'))
+  for (const ahead of BLOCKS_AHEAD) {
+    const at = (await status()).height + ahead
+    const proposed = await psephos(
+      stage.words(`governance propose upgrade --protocol 4 --at ${at} ${HOME} --json`),
+    )
+    if (proposed.exitCode !== 0) continue
+    await psephos(stage.words(`governance approve ${JSON.parse(proposed.stdout).motion} ${SECOND}`))
+    const { upgrade: decided, version } = (await status()).protocol
+    if (decided === undefined && version < 4) continue
+    await until('version 4 has begun', async () => (await status()).height > at || undefined, WAIT_MS)
+    return assert.equal((await status()).protocol.version, 4)
+  }
+  assert.fail('this machine is too busy to decide on an upgrade')
+}
+
+async function assertOldClientStops(old: Stage, { ranked }: Ids): Promise<void> {
+  const line = voting(ranked, letterOf('ranked', 1), '[[1,2,3]]')
+  const { exitCode, stderr } = await psephos(old.words(line), { program: old.program, limitMs: WAIT_MS })
+  assert.equal(exitCode, 1)
+  assert.match(stderr, /^error: upgrade-needed: .* protocol version 4.*install a newer one/m)
+}
+
+async function finish({ young, setHour }: Releases, ids: Ids): Promise<void> {
+  await Promise.all([
+    young.run(voting(ids.ranked, letterOf('ranked', 1), '[[3,2,1]]')),
+    young.run(exchanging(ids, 1)),
+  ])
+  setHour(8)
+  await young.reach(HOME, 'tallied', ids.exchange)
+  await young.run(`roll exchange ${ids.exchanged} --out ./exchanged ${HOME}`)
+  await young.run(`roll publish ${ids.exchanged} ./exchanged/roll.json ${REGISTRAR}`)
+  setHour(10)
+  await young.reach(HOME, 'open', ids.exchanged)
+  await Promise.all([0, 1].map((voter) => young.run(voting(ids.exchanged, `own-${voter}.txt`, '[[0,1]]'))))
+  setHour(12)
+  await young.reach(HOME, 'tallied', ids.ranked, ids.exchanged)
+  assert.deepEqual(await young.outcome(HOME, ids.early), [[2, 0], ['East']])
+  assert.deepEqual(await young.outcome(HOME, ids.ranked), [['West']])
+  assert.deepEqual(await young.outcome(HOME, ids.exchanged), [[0, 2]])
+  for (const [name, uuid] of Object.entries(ids)) {
+    await young.run(`export ${uuid} --out ./${name}.bel ${HOME}`)
+    await young.run(`audit ./${name}.bel`)
+    assert.deepEqual(officialRefusals(readFileSync(young.path(`${name}.bel`)), uuid), [], name)
+  }
+}
+
+const exchanging = ({ exchange }: Ids, voter: 0 | 1): string =>
+  `credentials exchange ${exchange} --letter ./${letterOf('exchange', voter)} --out ./own-${voter}.txt --keep ./kept ${HOME}`

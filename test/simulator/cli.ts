@@ -3,12 +3,11 @@ import { createWriteStream } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
 import { ADVERSARIES } from './adversaries/index.ts'
-import { PLANTED } from './planted/index.ts'
+import { TRICKS } from './elections/tricks/index.ts'
 import { runPlanted } from './planted/run.ts'
-import { PROFILES, profileNames } from './profiles.ts'
-import { report, reportText } from './report.ts'
-import type { Outcome } from './run.ts'
-import { work } from './workers.ts'
+import { PROFILES } from './profiles.ts'
+import { ELECTIONS, NETWORKS, type Simulation } from './simulations.ts'
+import { type Judged, work } from './workers.ts'
 
 /** Where text goes. */
 export interface Streams {
@@ -30,10 +29,11 @@ const help =
 A seed decides everything about a run: how many validators, which faults and adversaries, who votes when. The same seed
 gives the same run, on every machine, to the last byte of its trace.
 
+  --elections        whole elections whose parties cheat, in place of networks
   --seeds N          so many seeds (${DEFAULT_SEEDS})
   --from F           beginning with this one (1)
   --seed S           this one alone
-  --profile NAME     faults of this kind instead of those that the seed chooses
+  --profile NAME     faults of this kind instead of those that the seed chooses; with --elections, a trick
   --jobs J           processes (as many as the machine has processors)
   --until-violation  stop at the first seed that fails
   --trace FILE       write what happens as lines to read; with one seed
@@ -47,6 +47,10 @@ ${Object.entries(PROFILES)
   .join('\n')}
 One kind of adversary:
 ${Object.entries(ADVERSARIES)
+  .map(([name, { describe }]) => `  ${name.padEnd(18)} ${describe}`)
+  .join('\n')}
+Tricks, with --elections:
+${Object.entries(TRICKS)
   .map(([name, { describe }]) => `  ${name.padEnd(18)} ${describe}`)
   .join('\n')}
 
@@ -76,6 +80,7 @@ export async function main(words: readonly string[], streams: Streams): Promise<
 }
 
 interface Options {
+  readonly simulation: Simulation
   readonly isHelp: boolean
   readonly isJson: boolean
   readonly isUntilViolation: boolean
@@ -90,23 +95,26 @@ interface Options {
 
 function parse(words: readonly string[]): Options {
   const { values, positionals } = parsed(words)
+  const simulation: Simulation = values.elections === true ? ELECTIONS : NETWORKS
+  const { bugs, profiles } = simulation
   const isPlanted = values.planted === true
   const [name, ...others] = positionals
   if (others.length > 0 || (name !== undefined && !isPlanted)) {
     throw new UsageError(`'${others[0] ?? name}' is no option`)
   }
-  if (name !== undefined && !PLANTED.some((bug) => bug.name === name)) {
-    throw new UsageError(`no planted bug '${name}'; there are ${PLANTED.map((bug) => bug.name).join(', ')}`)
+  if (name !== undefined && !bugs.some((bug) => bug.name === name)) {
+    throw new UsageError(`no planted bug '${name}'; there are ${bugs.map((bug) => bug.name).join(', ')}`)
   }
   const { profile, trace } = values
-  if (profile !== undefined && !profileNames(ADVERSARIES).includes(profile)) {
-    throw new UsageError(`no profile '${profile}'; there are ${profileNames(ADVERSARIES).join(', ')}`)
+  if (profile !== undefined && !profiles.includes(profile)) {
+    throw new UsageError(`no profile '${profile}'; there are ${profiles.join(', ')}`)
   }
   const seed = values.seed === undefined ? undefined : integer('--seed', values.seed, 0, MAX_SEED)
   const count = seed === undefined ? integer('--seeds', values.seeds ?? `${DEFAULT_SEEDS}`, 1, MAX_SEEDS) : 1
   if (trace !== undefined && count !== 1) throw new UsageError('--trace is for one seed: give --seed S')
   const processors = Math.min(availableParallelism(), MAX_JOBS)
   return {
+    simulation,
     isHelp: values.help === true,
     isJson: values.json === true,
     isUntilViolation: values['until-violation'] === true,
@@ -125,6 +133,7 @@ function parsed(words: readonly string[]) {
       args: [...words],
       allowPositionals: true,
       options: {
+        elections: { type: 'boolean' },
         seeds: { type: 'string' },
         from: { type: 'string' },
         seed: { type: 'string' },
@@ -151,13 +160,13 @@ function integer(option: string, text: string, low: number, high: number): numbe
 }
 
 async function simulate(options: Options, { stdout, stderr }: Streams): Promise<0 | 1> {
-  const { from, count, profile, jobs, isUntilViolation, trace } = options
+  const { simulation, from, count, profile, jobs, isUntilViolation, trace } = options
   const began = performance.now()
   const seconds = (): number => (performance.now() - began) / 1000
   const file = trace === undefined ? undefined : createWriteStream(trace)
-  const outcomes: Outcome[] = []
+  const outcomes: Judged[] = []
   let lastTold = began
-  const onOutcome = (outcome: Outcome): void => {
+  const onOutcome = (outcome: Judged): void => {
     outcomes.push(outcome)
     const { seed, violation } = outcome
     if (violation !== undefined) stderr.write(`seed ${seed}: ${violation.checker}: ${violation.detail}\n`)
@@ -166,21 +175,30 @@ async function simulate(options: Options, { stdout, stderr }: Streams): Promise<
     stderr.write(`${outcomes.length} of ${count} seeds, ${seconds().toFixed(0)} s\n`)
   }
   const write = file === undefined ? undefined : (line: string): void => void file.write(`${line}\n`)
-  await work({ from, count, profile, jobs, isUntilViolation, write, onOutcome })
+  await work(simulation, { from, count, profile, jobs, isUntilViolation, write, onOutcome })
   await new Promise<void>((resolve) => (file === undefined ? resolve() : file.end(resolve)))
-  const result = report(outcomes, seconds(), ({ seed }) => commandOf(seed, profile))
-  stdout.write(options.isJson ? `${JSON.stringify(result)}\n` : `${reportText(result)}\n`)
-  return result.ok ? 0 : 1
+  const { data, text } = simulation.report(outcomes, seconds(), (seed) => commandOf(options, seed))
+  stdout.write(`${options.isJson ? JSON.stringify(data) : text}\n`)
+  return data.ok ? 0 : 1
 }
 
-function commandOf(seed: number, profile: string | undefined): string {
-  return `npm run simulate -- --seed ${seed}${profile === undefined ? '' : ` --profile ${profile}`}`
+function commandOf({ simulation, profile }: Options, seed: number): string {
+  const words = [
+    ...simulation.words,
+    '--seed',
+    seed,
+    ...(profile === undefined ? [] : ['--profile', profile]),
+  ]
+  return `npm run simulate -- ${words.join(' ')}`
 }
 
-async function plant({ planted, isJson, jobs }: Options, { stdout, stderr }: Streams): Promise<0 | 1> {
+async function plant(
+  { simulation, planted, isJson, jobs }: Options,
+  { stdout, stderr }: Streams,
+): Promise<0 | 1> {
   const only = planted === undefined || planted === '' ? {} : { only: planted }
   const say = (line: string): void => void (isJson ? stderr : stdout).write(`${line}\n`)
-  const result = await runPlanted({ ...only, json: isJson, jobs }, say)
+  const result = await runPlanted({ ...only, suite: simulation, json: isJson, jobs }, say)
   if (isJson) stdout.write(`${JSON.stringify(result)}\n`)
   return result.ok ? 0 : 1
 }

@@ -3,13 +3,24 @@
  * everything happens in this process.
  */
 import { type ChildProcess, fork } from 'node:child_process'
-import { ADVERSARIES } from './adversaries/index.ts'
-import { CHECKERS } from './checkers/index.ts'
-import { type Outcome, run } from './run.ts'
-import { createTally } from './world/tally.ts'
 import type { WriteLine } from './world/trace.ts'
 
-export interface Work {
+/** What all outcomes have. */
+export interface Judged {
+  readonly seed: number
+  readonly violation: { readonly checker: string; readonly detail: string } | undefined
+}
+
+/** A kind of run. */
+export interface Runner<O extends Judged> {
+  /** Tells a process which kind of run it is to do. */
+  readonly name: string
+  run(task: Task, write?: WriteLine): Promise<O>
+  /** Returns the outcome of a run whose process was lost. */
+  lost(task: Task, detail: string): O
+}
+
+export interface Work<O> {
   readonly from: number
   readonly count: number
   readonly profile: string | undefined
@@ -19,7 +30,7 @@ export interface Work {
   /** Gets the traces; with one job only. */
   readonly write?: WriteLine | undefined
   /** Told as each one is done. */
-  readonly onOutcome: (outcome: Outcome) => void
+  readonly onOutcome: (outcome: O) => void
 }
 
 /** One seed takes a second or so; a process that is silent for so long hangs. */
@@ -29,47 +40,42 @@ const YOUNG_MIB = 64
 /** The argument of a process that runs seeds for another one. */
 export const WORKER_ARGUMENT = '--worker'
 
-interface Task {
+export interface Task {
   readonly seed: number
   readonly profile: string | undefined
 }
 
 /** Runs all seeds, in any order. */
-export async function work({
-  from,
-  count,
-  profile,
-  jobs,
-  isUntilViolation,
-  write,
-  onOutcome,
-}: Work): Promise<void> {
+export async function work<O extends Judged>(
+  runner: Runner<O>,
+  { from, count, profile, jobs, isUntilViolation, write, onOutcome }: Work<O>,
+): Promise<void> {
   let next = from
   let hasFailed = false
   const take = (): Task | undefined =>
     next >= from + count || (hasFailed && isUntilViolation) ? undefined : { seed: next++, profile }
-  const give = (outcome: Outcome): void => {
+  const give = (outcome: O): void => {
     hasFailed ||= outcome.violation !== undefined
     onOutcome(outcome)
   }
   if (jobs === 1) {
-    for (let task = take(); task !== undefined; task = take()) give(await runHere(task, write))
+    for (let task = take(); task !== undefined; task = take()) give(await runner.run(task, write))
     return
   }
-  await Promise.all(Array.from({ length: Math.min(jobs, count) }, () => serve(take, give)))
-}
-
-function runHere({ seed, profile }: Task, write?: WriteLine): Promise<Outcome> {
-  return run({ seed, profile, checkers: CHECKERS, adversaries: ADVERSARIES, write })
+  await Promise.all(Array.from({ length: Math.min(jobs, count) }, () => serve(runner, take, give)))
 }
 
 /** Gives tasks to a process, one after the other. A process that dies over a seed has failed it, and another one goes on. */
-async function serve(take: () => Task | undefined, give: (outcome: Outcome) => void): Promise<void> {
+async function serve<O extends Judged>(
+  runner: Runner<O>,
+  take: () => Task | undefined,
+  give: (outcome: O) => void,
+): Promise<void> {
   let child: ChildProcess | undefined
   try {
     for (let task = take(); task !== undefined; task = take()) {
-      child ??= startWorker()
-      const outcome = await ask(child, task)
+      child ??= startWorker(runner.name)
+      const outcome = await ask(runner, child, task)
       give(outcome)
       if (child.exitCode !== null || !child.connected) child = undefined
     }
@@ -78,20 +84,20 @@ async function serve(take: () => Task | undefined, give: (outcome: Outcome) => v
   }
 }
 
-function startWorker(): ChildProcess {
+function startWorker(name: string): ChildProcess {
   const execArgv = [...process.execArgv, `--max-semi-space-size=${YOUNG_MIB}`]
-  return fork(process.argv[1]!, [WORKER_ARGUMENT], { execArgv, serialization: 'advanced' })
+  return fork(process.argv[1]!, [WORKER_ARGUMENT, name], { execArgv, serialization: 'advanced' })
 }
 
-function ask(child: ChildProcess, task: Task): Promise<Outcome> {
+function ask<O extends Judged>({ lost }: Runner<O>, child: ChildProcess, task: Task): Promise<O> {
   return new Promise((resolve) => {
-    const finish = (outcome: Outcome): void => {
+    const finish = (outcome: O): void => {
       clearTimeout(timer)
       child.off('message', onMessage)
       child.off('exit', onExit)
       resolve(outcome)
     }
-    const onMessage = (message: unknown): void => finish(message as Outcome)
+    const onMessage = (message: unknown): void => finish(message as O)
     const onExit = (code: number | null, signal: string | null): void =>
       finish(lost(task, `its process ended (${signal ?? code})`))
     const timer = setTimeout(() => {
@@ -104,30 +110,10 @@ function ask(child: ChildProcess, task: Task): Promise<Outcome> {
   })
 }
 
-/** What is known of a run whose process was lost. */
-function lost({ seed, profile }: Task, detail: string): Outcome {
-  const { faults } = createTally()
-  return {
-    seed,
-    profile: profile ?? 'unknown',
-    n: 0,
-    hash: '',
-    violation: { checker: 'crash', atMs: 0, detail },
-    heights: 0,
-    ballots: 0,
-    changes: { decided: 0, inForce: 0 },
-    faults,
-    rules: {},
-    adversaries: [],
-    livenessMs: undefined,
-    isTallied: false,
-  }
-}
-
 /** The other end: runs what it is given until its parent has no more. */
-export function beWorker(): void {
+export function beWorker(runner: Runner<Judged>): void {
   process.on('message', (task: Task) => {
-    runHere(task).then((outcome) => process.send?.(outcome))
+    runner.run(task).then((outcome) => process.send?.(outcome))
   })
   process.on('disconnect', () => process.exit(0))
 }

@@ -13,11 +13,13 @@ import { join } from 'node:path'
 import { CHECKERS } from '../checkers/index.ts'
 import { copyWith } from './copy.ts'
 import { PLANTED } from './index.ts'
-import type { PlantedBug, PlantedReport, PlantedResult } from './types.ts'
+import type { PlantedBug, PlantedReport, PlantedResult, Suite } from './types.ts'
 
 export type { PlantedReport, PlantedResult } from './types.ts'
 
 export interface PlantedOptions {
+  /** Default: the bugs of networks. */
+  readonly suite?: Suite
   /** Only the bug of this name. */
   readonly only?: string
   /** Whether the report will be printed as JSON: then the lines are progress, and leave the details to it. */
@@ -28,6 +30,8 @@ export interface PlantedOptions {
   readonly directory?: string
 }
 
+const OF_NETWORKS: Suite = { bugs: PLANTED, checkers: Object.keys(CHECKERS), words: [] }
+
 /** One bug may take so long, its process's start included. */
 const MAX_SECONDS = 180
 /** What a run may print: one JSON object with a few failures. */
@@ -35,20 +39,26 @@ const MAX_OUTPUT_BYTES = 1024 * 1024
 
 /** Runs the planted bugs, several at a time, and says one line about each. Throws where no bug has the name asked for. */
 export async function runPlanted(
-  { only, json = false, jobs = availableParallelism(), directory = tmpdir() }: PlantedOptions,
+  {
+    suite = OF_NETWORKS,
+    only,
+    json = false,
+    jobs = availableParallelism(),
+    directory = tmpdir(),
+  }: PlantedOptions,
   say: (line: string) => void,
 ): Promise<PlantedReport> {
-  const bugs = PLANTED.filter(({ name }) => only === undefined || name === only)
+  const bugs = suite.bugs.filter(({ name }) => only === undefined || name === only)
   if (bugs.length === 0)
     throw new Error(
-      `no planted bug is named '${only}'; there are: ${PLANTED.map(({ name }) => name).join(', ')}`,
+      `no planted bug is named '${only}'; there are: ${suite.bugs.map(({ name }) => name).join(', ')}`,
     )
   const results: (PlantedResult | undefined)[] = bugs.map(() => undefined)
   let next = 0
   const workshop = openWorkshop(directory)
   const work = async (): Promise<void> => {
     for (let at = next++; at < bugs.length; at = next++) {
-      const result = await tryOne(bugs[at]!, workshop)
+      const result = await tryOne(bugs[at]!, suite, workshop)
       results[at] = result
       say(json && result.convicted ? lineOf({ ...result, detail: result.rule }) : lineOf(result))
     }
@@ -60,14 +70,14 @@ export async function runPlanted(
   }
   const planted = results.filter((result) => result !== undefined)
   const missed = planted.filter(({ convicted }) => !convicted).map(({ name }) => name)
-  const idle = only === undefined ? idleCheckers(planted) : []
+  const idle = only === undefined ? idleCheckers(suite, planted) : []
   for (const checker of idle) say(`${checker}: has convicted nothing`)
   return { ok: missed.length === 0 && idle.length === 0, planted, missed, idle }
 }
 
-function idleCheckers(planted: readonly PlantedResult[]): readonly string[] {
+function idleCheckers({ checkers }: Suite, planted: readonly PlantedResult[]): readonly string[] {
   const busy = new Set(planted.flatMap(({ convicted, checker }) => (convicted ? [checker] : [])))
-  return Object.keys(CHECKERS).filter((checker) => !busy.has(checker))
+  return checkers.filter((checker) => !busy.has(checker))
 }
 
 function lineOf({ name, convicted, checker, seed, detail, seconds }: PlantedResult): string {
@@ -75,11 +85,11 @@ function lineOf({ name, convicted, checker, seed, detail, seconds }: PlantedResu
   return `${name}: ${verdict} in ${seconds} s: ${detail.split('\n')[0]}`
 }
 
-async function tryOne(bug: PlantedBug, workshop: Workshop): Promise<PlantedResult> {
+async function tryOne(bug: PlantedBug, { words }: Suite, workshop: Workshop): Promise<PlantedResult> {
   const began = performance.now()
   const outcome = await workshop.with(async (directory) => {
     await copyWith(bug, directory)
-    return workshop.run(directory, argumentsOf(bug))
+    return workshop.run(directory, [...words, ...argumentsOf(bug)])
   })
   const seconds = Math.round((performance.now() - began) / 100) / 10
   return { name: bug.name, rule: bug.rule, ...verdictOn(bug, outcome), seconds }

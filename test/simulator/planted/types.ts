@@ -23,6 +23,15 @@ export interface PlantedBug {
   readonly seeds: { readonly from: number; readonly count: number }
 }
 
+/** The planted bugs of one simulation. */
+export interface Suite {
+  readonly bugs: readonly PlantedBug[]
+  /** The names of its checkers. Each must convict a bug. */
+  readonly checkers: readonly string[]
+  /** The options that choose this simulation. */
+  readonly words: readonly string[]
+}
+
 /** What became of one. */
 export interface PlantedResult {
   readonly name: string

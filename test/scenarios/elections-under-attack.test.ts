@@ -1,0 +1,64 @@
+/** Fifty seeds of elections whose parties cheat, and that a seed is one run and no other. */
+import assert from 'node:assert/strict'
+import { execFile } from 'node:child_process'
+import { promisify } from 'node:util'
+import { main } from '../simulator/cli.ts'
+import type { ElectionsReport } from '../simulator/elections/report.ts'
+import { runElection } from '../simulator/elections/run.ts'
+import { TRICKS } from '../simulator/elections/tricks/index.ts'
+import { ROOT } from '../support/source-files.ts'
+
+/** A run with this trick takes as long as dozens of others. */
+const COSTLY = 'draft-flood'
+
+describe('whole elections under attack', function () {
+  this.timeout(600_000)
+
+  it('violate nothing in fifty seeds, which have every kind of election and every faulty role', async () => {
+    let stdout = ''
+    const streams = {
+      stdout: { write: (text: string) => (stdout += text) },
+      stderr: { write: () => undefined },
+    }
+    const code = await main(['--elections', '--seeds', '50', '--jobs', '1', '--json'], streams)
+    const { failures, seeds, occurred } = JSON.parse(stdout) as ElectionsReport
+    assert.deepEqual(failures, [])
+    assert.deepEqual([code, seeds], [0, 50])
+    for (const [name, times] of Object.entries({ ...occurred.kinds, ...occurred.roles }))
+      assert.ok(times > 0, `${name} occurred`)
+  })
+
+  it('violate nothing under any trick', async () => {
+    for (const profile of Object.keys(TRICKS).filter((name) => name !== COSTLY))
+      for (let seed = 1, isTried = false; !isTried; seed++) {
+        assert.ok(seed <= 10, `${profile} is tried in ten seeds`)
+        const { violation, occurred } = await runElection({ seed, profile })
+        assert.equal(
+          violation,
+          undefined,
+          `npm run simulate -- --elections --seed ${seed} --profile ${profile}`,
+        )
+        isTried = occurred.tricks!.includes(profile)
+      }
+  })
+
+  it('run the same way for the same seed, also in a process that has remembered nothing', async () => {
+    const [seed, profile] = [3, 'stolen-log-in']
+    const words = [
+      'test/simulator/main.ts',
+      '--elections',
+      '--seed',
+      `${seed}`,
+      '--profile',
+      profile,
+      '--json',
+    ]
+    const { stdout } = await promisify(execFile)(process.execPath, ['--import', 'tsx', ...words], {
+      cwd: ROOT,
+    })
+    const { hash } = JSON.parse(stdout) as ElectionsReport
+    assert.equal((await runElection({ seed, profile })).hash, hash)
+    assert.equal((await runElection({ seed, profile })).hash, hash)
+    assert.notEqual((await runElection({ seed: seed + 1, profile })).hash, hash)
+  })
+})

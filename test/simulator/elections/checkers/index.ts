@@ -1,0 +1,24 @@
+/** The checkers of an election under attack, by name. */
+import type { CreateChecker } from '../types.ts'
+import { answers } from './answers.ts'
+import { blame } from './blame.ts'
+import { ending } from './ending.ts'
+import { inclusion } from './inclusion.ts'
+import { limits } from './limits.ts'
+import { once } from './once.ts'
+import { result } from './result.ts'
+import { secrecy } from './secrecy.ts'
+
+export const CHECKERS: Readonly<Record<string, CreateChecker>> = {
+  once,
+  limits,
+  blame,
+  secrecy,
+  inclusion,
+  result,
+  ending,
+  answers,
+}
+
+/** The checkers that also hold against a quorum of the validators. */
+export const SECRECY_CHECKERS: readonly string[] = ['secrecy']

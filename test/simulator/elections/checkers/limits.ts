@@ -1,0 +1,58 @@
+/** No party passes its limits. The numbers are those of docs/protocol.md, written down again. */
+import type { Transaction } from '../../../../ledger/index.ts'
+import type { CreateChecker, Final, Truth } from '../types.ts'
+import { VERSION } from '../world/cast.ts'
+import { electionIn, hex } from './chain.ts'
+
+const LAST_TIME = Date.UTC(10_000, 0)
+const MINUTE_MS = 60_000
+const MAX_BALLOTS_A_MINUTE = 6
+/** A registrar's first roll, and those that replace it. */
+const MAX_ROLLS = 1 + 8
+const MAX_LIVE_OF_ADMINISTRATOR = 3072
+
+export const limits: CreateChecker = ({ truth, fail }) => {
+  const counts = new Map<string, number>()
+  const count = (what: string, most: number): void => {
+    counts.set(what, (counts.get(what) ?? 0) + 1)
+    if (counts.get(what)! > most) fail(`more than ${most} ${what}`)
+  }
+  const lastRolls = new Map<string, string>()
+  return {
+    block: (final) => {
+      if (final.version < VERSION) return
+      for (const { transaction } of final.transactions) {
+        const fault = valueFault(transaction, final, truth)
+        if (fault !== undefined) fail(fault)
+        if (transaction.kind === 'ballot') {
+          const { uuid, credential } = transaction.ballot
+          const minute = Math.floor(final.time / MINUTE_MS)
+          count(`ballots of ${hex(credential)} in ${uuid} in minute ${minute}`, MAX_BALLOTS_A_MINUTE)
+        }
+        if (transaction.kind !== 'rollChunk') continue
+        const rolls = `rolls of ${hex(transaction.registrar)} in ${transaction.uuid}`
+        if (lastRolls.get(rolls) !== hex(transaction.rollHash)) count(rolls, MAX_ROLLS)
+        lastRolls.set(rolls, hex(transaction.rollHash))
+      }
+      const live = final.elections.filter(
+        ({ record }) => record.phase !== 'tallied' && record.phase !== 'abandoned',
+      )
+      if (live.length > MAX_LIVE_OF_ADMINISTRATOR) fail(`one administrator has ${live.length} live elections`)
+    },
+  }
+}
+
+function valueFault(transaction: Transaction, final: Final, { institutions }: Truth): string | undefined {
+  if (transaction.kind === 'paperTotals') {
+    const { ballots } = transaction.totals
+    const voters = electionIn(final, transaction.uuid)?.record.roll?.voters ?? 0
+    return ballots > voters ? `${ballots} paper ballots are stated for ${voters} voters` : undefined
+  }
+  if (transaction.kind !== 'draft') return undefined
+  const { uuid, closesAt, mandatoryTrustees, trustees } = transaction.draft
+  if (closesAt >= LAST_TIME) return `election ${uuid} closes at ${closesAt}, after the year 9999`
+  const impostor = [...mandatoryTrustees, ...trustees].find(
+    ({ name, publicKey }) => (institutions.get(name) ?? hex(publicKey)) !== hex(publicKey),
+  )
+  return impostor && `election ${uuid} gives the name of ${impostor.name} to another key`
+}

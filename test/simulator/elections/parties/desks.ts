@@ -1,0 +1,113 @@
+/** Voters log in at three enrolment desks, and the registrars make the roll from the desks' evidence with `enrolment/`. */
+import { generateKeyPairSync } from 'node:crypto'
+import { type JWK, SignJWT } from 'jose'
+import { toHex } from '../../../../base/index.ts'
+import type { Entry, HandedTicket } from '../../../../client/index.ts'
+import { anyBallotJson } from '../../../../election/any/index.ts'
+import { type AnyElection, createEnrolment, logInNonce, type RollEntry } from '../../../../election/index.ts'
+import { Book } from '../../../../enrolment/book.ts'
+import { writeEvidence } from '../../../../enrolment/evidence.ts'
+import { makeRolls } from '../../../../enrolment/roll.ts'
+import type { Terms } from '../../../../enrolment/terms.ts'
+import { preparedElection } from '../../../../ledger/index.ts'
+import { writeRoll } from '../../../../office/voters/credentials.ts'
+import { type RollFile, readRoll } from '../../../../office/voters/roll.ts'
+import { aDeskKey } from '../../../support/enrolment-desk.ts'
+import { memoryDatabase } from '../../../support/memory-database.ts'
+import { privateKeyOf, seededRandom } from '../../../support/parties.ts'
+import type { Contest, Person } from '../types.ts'
+import { ABSTAINER, DESKS, REGISTRARS, VOTERS } from '../world/cast.ts'
+import { addressOf, atOffice, listOf, type Office } from '../world/office.ts'
+import type { World } from '../world/world.ts'
+import { exchangeBallotOf } from './voters.ts'
+
+/** When honest voters log in, in seconds since 1970. Enrolment has times of its own. */
+export const LOG_IN_S = 2000
+const ISSUER = 'https://login.example/'
+/** The identity provider's key differs between processes. No byte of a roll depends on it. */
+const PROVIDER = generateKeyPairSync('ec', { namedCurve: 'P-256' })
+
+/** What the desks hold, and how a party gets another entry. */
+export interface Enrolment {
+  /** The entries of each desk, by its name. */
+  readonly books: Map<string, readonly Entry[]>
+  /** The roll of letters that a registrar brings without a register. */
+  letters?: readonly RollEntry[]
+  /** Returns an entry with a true log-in under this name, for the credential or ticket of `holder`. */
+  entry(name: string, holder: Person, claims?: object): Promise<Entry>
+}
+
+/** Returns the roll that follows from the enrolment; undefined while the key of the exchange is missing. */
+export async function enrolledRoll(
+  world: World,
+  { draft, exchange, people }: Contest,
+): Promise<RollFile | undefined> {
+  const prepared = exchange && world.election(exchange.uuid)
+  const belenios = prepared && preparedElection(prepared.record, prepared.ceremony)
+  if (exchange !== undefined && belenios === undefined) return undefined
+  const terms: Terms = {
+    network: toHex(world.site.networkId),
+    election: draft.uuid,
+    opensAt: 1000 * (LOG_IN_S - 1000),
+    closesAt: 1000 * (LOG_IN_S + 1000),
+    issuer: ISSUER,
+    audiences: ['desk'],
+    acr: [],
+    person: { email: 'email' },
+    exchanges: belenios ? [belenios.json] : [],
+  }
+  const entry: Enrolment['entry'] = (...given) => anEntry(world, terms, belenios, ...given)
+  const entries = await Promise.all(people.map((person) => entry(person.name, person)))
+  const enrolment: Enrolment = { books: new Map(DESKS.map((desk) => [desk, entries])), entry }
+  for (const play of world.plays) await play.enrols?.(enrolment)
+  const merge = (letters?: readonly RollEntry[]): Promise<RollFile | undefined> =>
+    atOffice(world, (office) => merged(office, terms, enrolment.books, letters))
+  // If the product refuses the letters, the registrars go on without them.
+  return (enrolment.letters && (await merge(enrolment.letters))) ?? merge()
+}
+
+async function anEntry(
+  { site: { networkId } }: World,
+  { network, election: uuid }: Terms,
+  exchange: AnyElection | undefined,
+  ...[name, holder, claims = {}]: Parameters<Enrolment['entry']>
+): Promise<Entry> {
+  const random = seededRandom(`${holder.name} logs in as ${name}`)
+  const ballot = exchange && exchangeBallotOf(exchange, holder)
+  const [election, credential] = [ballot?.uuid ?? uuid, ballot?.credential ?? holder.credential]
+  const salt = random(32)
+  const nonce = logInNonce(networkId, [{ election, credential }], salt)
+  const ticket: HandedTicket = {
+    election,
+    credential: toHex(credential),
+    proof: toHex(createEnrolment(election, nonce, holder.code, random).proof),
+    ...(ballot && { ballot: anyBallotJson(ballot) }),
+  }
+  const logIn = { iss: ISSUER, aud: 'desk', nonce, auth_time: LOG_IN_S, iat: LOG_IN_S }
+  const token = await new SignJWT({ ...logIn, email: addressOf(name), email_verified: true, ...claims })
+    .setProtectedHeader({ alg: 'ES256' })
+    .sign(PROVIDER.privateKey)
+  return { network, tickets: [ticket], salt: toHex(salt), token }
+}
+
+async function merged(
+  { desk, path, write }: Office,
+  terms: Terms,
+  books: Enrolment['books'],
+  letters: readonly RollEntry[] | undefined,
+): Promise<RollFile> {
+  for (const [i, name] of DESKS.entries()) {
+    const { book } = await Book.open(memoryDatabase(), () => undefined)
+    await book.keepKeys([PROVIDER.publicKey.export({ format: 'jwk' }) as JWK])
+    for (const [place, entry] of books.get(name)!.entries())
+      await book.enter({ entry, at: LOG_IN_S, nonce: entry.salt, place, isTold: false })
+    const registrar = REGISTRARS[i]!
+    const key = aDeskKey(terms.network, terms.election, privateKeyOf(registrar), 2 * terms.closesAt)
+    await writeEvidence(path(name), { terms, electionName: 'The bridge', registrar }, book, key)
+  }
+  if (letters !== undefined) await writeRoll(path('letters'), letters, false)
+  const voters = write('voters.csv', listOf([...VOTERS, ABSTAINER]))
+  const options = { voters, out: path('rolls'), letters: letters ? [path('letters')] : [] }
+  const { rolls } = await makeRolls(DESKS.map(path), options, desk)
+  return readRoll(rolls[0]!.roll)
+}

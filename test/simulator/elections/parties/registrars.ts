@@ -1,0 +1,157 @@
+/** The registrars publish and sign rolls with the functions of `office/`, strike off voters on paper, and state the paper count. */
+import { equalBytes, fromHex, toHex } from '../../../../base/index.ts'
+import { checkLines } from '../../../../desk/polling/checked.ts'
+import { TEXTS } from '../../../../desk/texts/en.ts'
+import {
+  compareCredentials,
+  payloadHash,
+  publicCredential,
+  publicCredentialsJson,
+  type RollEntry,
+} from '../../../../election/index.ts'
+import { agreedTotals, splitStrikes, splitTicketStrikes } from '../../../../ledger/index.ts'
+import { OfficeError } from '../../../../office/error.ts'
+import { writeExchangedRoll } from '../../../../office/exchange/roll.ts'
+import { checkRoll, publishRoll, type RollFile, signRoll } from '../../../../office/voters/roll.ts'
+import { keyOf, privateKeyOf } from '../../../support/parties.ts'
+import type { Dice } from '../../types.ts'
+import type { Contest, Step } from '../types.ts'
+import { ABSTAINER, REGISTRARS, VOTERS } from '../world/cast.ts'
+import { atOffice, listOf } from '../world/office.ts'
+import type { World } from '../world/world.ts'
+import { enrolledRoll } from './desks.ts'
+
+/** How long a registrar waits for a transaction to become final, in seconds. */
+const TIMEOUT_S = 6
+/** How many blocks a registrar leaves to the one before it. */
+const TURN_BLOCKS = 2
+
+export function startRegistrars(world: World, dice: Dice): Step {
+  const first = dice.between(0, REGISTRARS.length - 1)
+  const inTurn = [...REGISTRARS.slice(first), ...REGISTRARS.slice(0, first)]
+  /** How the registrars find each roll that they do not know yet, by election. All honest ones find the same. */
+  const missing = new Map<string, () => Promise<RollFile | undefined>>()
+  for (const contest of world.contests) {
+    const { draft, exchange, paper } = contest
+    missing.set((exchange ?? draft).uuid, () => firstRoll(world, contest))
+    if (exchange !== undefined) missing.set(draft.uuid, () => exchangedRoll(world, contest))
+    if (paper === undefined) continue
+    for (const [turn, name] of inTurn.entries()) world.start(() => handlePaper(world, name, turn, contest))
+  }
+  return async () => {
+    for (const [uuid, find] of missing) {
+      const roll = await find()
+      if (roll === undefined) continue
+      missing.delete(uuid)
+      for (const [turn, name] of inTurn.entries()) world.start(() => bringRoll(world, name, turn, uuid, roll))
+    }
+  }
+}
+
+/** Returns the roll of the people: of their tickets, if there is an exchange. */
+async function firstRoll(world: World, contest: Contest): Promise<RollFile | undefined> {
+  const { exchange, people } = contest
+  if (world.plan.hasLogIn) return enrolledRoll(world, contest)
+  if (exchange === undefined) return (await handedRoll(world)) ?? rollOf(people)
+  return rollOf(people.map(({ ticket }) => ({ credential: publicCredential(ticket), weight: 1n })))
+}
+
+/** Returns the roll that a faulty registrar has handed over, if `psephos roll check` finds no fault in it. */
+async function handedRoll(world: World): Promise<RollFile | undefined> {
+  const { roll } = world.handedOver
+  if (roll === undefined) return undefined
+  const lines = roll.map(({ name, credential }) => `${name},${toHex(credential)}\n`)
+  return atOffice(world, async ({ desk, write }) => {
+    const file = write('roll.json', publicCredentialsJson(rollOf(roll).entries, false))
+    const register = [write('register.csv', `name,credential\n${lines.join('')}`)]
+    return (await checkRoll(file, { voters: write('voters.csv', listOf(VOTERS)), register }, desk)).roll
+  })
+}
+
+export function rollOf(voters: readonly RollEntry[]): RollFile {
+  const entries = voters
+    .map(({ credential, weight }) => ({ credential, weight }))
+    .sort((a, b) => compareCredentials(a.credential, b.credential))
+  const isWeighted = entries.some(({ weight }) => weight !== 1n)
+  return { entries, isWeighted, hash: payloadHash(publicCredentialsJson(entries, isWeighted)) }
+}
+
+/** Computes the roll as `psephos roll exchange` does. */
+async function exchangedRoll(world: World, { draft, exchange }: Contest): Promise<RollFile | undefined> {
+  if (world.record(exchange!.uuid)?.phase !== 'tallied' || world.record(draft.uuid)?.phase !== 'draft')
+    return undefined
+  return atOffice(world, ({ network, desk, path, write }) => {
+    const voters = write('voters.csv', listOf([...VOTERS, ABSTAINER]))
+    return writeExchangedRoll(draft.uuid, { ...network, out: path('roll'), voters }, desk)
+  })
+}
+
+async function bringRoll(
+  world: World,
+  name: string,
+  turn: number,
+  uuid: string,
+  roll: RollFile,
+): Promise<void> {
+  const connection = { client: world.client, trust: world.site }
+  const pen = { publicKey: keyOf(name), privateKey: privateKeyOf(name) }
+  const publish = (one: RollFile): Promise<void> =>
+    publishRoll(connection, uuid, one, pen, TIMEOUT_S, () => undefined)
+  const isNeeded = (): boolean =>
+    world.record(uuid)?.phase === 'draft' && world.record(uuid)?.roll === undefined
+  const published = () => world.record(uuid)?.rolls.find(({ hash }) => equalBytes(hash, roll.hash))
+  await world.until(() => world.record(uuid) !== undefined)
+  const from = world.height + turn * TURN_BLOCKS
+  if (turn === 0 && world.plan.correctsRoll && roll.entries.length > 1)
+    await unlessRefused(publish(rollOf(roll.entries.slice(1))))
+  while (isNeeded()) {
+    const { received = 0, chunks = 1, signers = [] } = published() ?? {}
+    const hasSigned = signers.some((key) => equalBytes(key, pen.publicKey))
+    if (!world.isFaulty(name) && !hasSigned) world.stayAwake()
+    const { height } = world
+    if (received < chunks && height >= from) await unlessRefused(publish(roll))
+    else if (received === chunks && !hasSigned)
+      await unlessRefused(signRoll(connection, uuid, roll, pen, TIMEOUT_S))
+    if (world.height === height) await world.nextBlock()
+  }
+}
+
+async function unlessRefused(work: Promise<unknown>): Promise<void> {
+  try {
+    await work
+  } catch (error) {
+    if (!(error instanceof OfficeError)) throw error
+  }
+}
+
+async function handlePaper(world: World, name: string, turn: number, contest: Contest): Promise<void> {
+  const { uuid } = contest.draft
+  const registrar = keyOf(name)
+  const isIn = (...phases: readonly string[]): boolean => phases.includes(world.record(uuid)?.phase ?? '')
+  await world.until(() => isIn('open'))
+  for (let i = 0; i < turn; i++) await world.nextBlock()
+  const onPaper = contest.people.filter((person) => person.onPaper !== undefined)
+  const lists = contest.exchange
+    ? splitTicketStrikes(
+        uuid,
+        registrar,
+        onPaper.map(({ ticket }) => publicCredential(ticket)),
+      )
+    : splitStrikes(uuid, registrar, [
+        ...onPaper.map(({ credential }) => credential),
+        ...handedStrikes(world, contest),
+      ])
+  for (const list of lists) await world.insist(name, world.sign(name, list), () => isIn('open'))
+  await world.until(() => isIn('sorting', 'decrypting', 'tallied'))
+  // The last registrar states the count only if it is still needed.
+  if (turn === REGISTRARS.length - 1) for (let i = 0; i < TURN_BLOCKS; i++) await world.nextBlock()
+  const stated = world.sign(name, { kind: 'paperTotals', uuid, registrar, number: 1, totals: contest.paper! })
+  await world.insist(name, stated, () => agreedTotals(world.record(uuid)!) === undefined)
+}
+
+/** Returns the credentials in a faulty registrar's file of voters on paper, if the desk takes the file over. */
+function handedStrikes({ handedOver }: World, { draft, people }: Contest): readonly Uint8Array[] {
+  const register = people.map(({ name, credential }) => ({ name, about: '', credential: toHex(credential) }))
+  const { voters, contradicting } = checkLines(TEXTS, draft.uuid, handedOver.strikes ?? [], register)
+  return contradicting.length > 0 ? [] : voters.map(({ credential }) => fromHex(credential)!)
+}

@@ -1,0 +1,110 @@
+/** The trustees run the product's `Trustee`: in a node, or as a client if they have no validator. */
+import { unwrap } from '../../../../base/index.ts'
+import { createRecount, type ElectionWithCeremony } from '../../../../client/index.ts'
+import { decodeTransaction } from '../../../../ledger/index.ts'
+import type { Answerer } from '../../../../network/index.ts'
+import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
+import { SILENT } from '../../../../node/index.ts'
+import type { Actor } from '../../../../node/trustee/acts.ts'
+import { createChainBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
+import { shuffleCheck } from '../../../../node/trustee/mixer.ts'
+import { Trustee } from '../../../../node/trustee/trustee.ts'
+import { createClientBoard } from '../../../../office/trustee/client-board.ts'
+import { seededRandom } from '../../../support/parties.ts'
+import { createInlineMixer } from '../../../support/trustees/inline-mixer.ts'
+import { seedOf, trusteeNamed } from '../../../support/trustees/material.ts'
+import type { Dice } from '../../types.ts'
+import type { Step } from '../types.ts'
+import { TRUSTEE_SETS, TRUSTEES } from '../world/cast.ts'
+import { NODE, type Site, transportTo } from '../world/site.ts'
+import { VERIFIER } from '../world/verifier.ts'
+import type { World } from '../world/world.ts'
+
+export function startTrustees(world: World, dice: Dice): Step {
+  const { mandatory, members } = TRUSTEE_SETS[world.plan.trustees]
+  const trustees = [...mandatory, ...members].map((name) => startTrustee(world, name))
+  return () => {
+    // The order decides whose decryptions are needed.
+    const first = dice.between(0, trustees.length - 1)
+    for (const trustee of [...trustees.slice(first), ...trustees.slice(0, first)]) trustee.look()
+  }
+}
+
+function startTrustee(world: World, name: string): Trustee {
+  const isOutside = world.plan.hasOutsideTrustee && name === TRUSTEES[0]
+  const own = isOutside ? clientBoard(world, name) : boardOf(world.site)
+  const present = (): TrusteeBoard => ({ ...own, ...world.madeUp.get(name) })
+  let shown: readonly ElectionWithCeremony[] = []
+  const board: TrusteeBoard = {
+    ...own,
+    // A quorum can only mislead a trustee that does not execute the chain itself.
+    isExecuted: own.isExecuted === true && !world.plan.faulty.has('quorum'),
+    elections: async () => {
+      shown = await present().elections()
+      return shown
+    },
+    checkTally: (election, options) => present().checkTally(election, options),
+    transaction: (id) => present().transaction(id),
+    submit: (bytes) => {
+      const transaction = unwrap(decodeTransaction(bytes))
+      const election = shown.find(
+        ({ record }) => 'uuid' in transaction && record.draft.uuid === transaction.uuid,
+      )
+      if (!world.isFaulty(name))
+        world.onAct({ trustee: name, transaction, shown: election, time: world.clock.now() })
+      return world.madeUp.get(name)?.submit?.(bytes) ?? world.send(name, transaction)
+    },
+  }
+  return new Trustee(
+    { networkId: world.site.networkId, seed: seedOf(name), minVoters: world.minVoters },
+    {
+      clock: world.clock,
+      random: seededRandom(name),
+      board,
+      decryptions: memoryDecryptions(),
+      mixer: createInlineMixer(name),
+      logger: SILENT,
+      onFailure: (error) => world.crash(error),
+    },
+  )
+}
+
+/** Returns the board of a trustee in the daemon of this node. */
+export function boardOf({ node: { chain, pool }, final }: Site): TrusteeBoard {
+  const ballots = {
+    transaction: async (id: Uint8Array) => final.get(Buffer.from(id).toString('hex'))?.bytes,
+    ballot: () => Promise.reject(new Error('a trustee loads no ballot')),
+  }
+  return createChainBoard({ chain, pool, ballots })
+}
+
+/** Returns what `node/trustee/acts.ts` needs to act for a trustee on this node. */
+export function actorOn(site: Site, name: string): Actor {
+  const { transaction } = boardOf(site)
+  const random = seededRandom(`trick of ${name}`)
+  return { networkId: site.networkId, seed: seedOf(name), random, transaction, pause: async () => undefined }
+}
+
+function clientBoard(world: World, name: string): TrusteeBoard {
+  const { client, clock } = world
+  const checkTally = recountFrom(world, world.site.answer)
+  return createClientBoard(trusteeNamed(name).publicKey, {
+    client,
+    clock,
+    checkTally,
+    onPeers: () => undefined,
+  })
+}
+
+/** Returns the check of a trustee without a validator, which recounts the archive that a peer sends. */
+export function recountFrom({ site, client, clock }: World, answer: Answerer): TrusteeBoard['checkTally'] {
+  return createRecount({
+    networkId: site.networkId,
+    transport: transportTo(answer),
+    peers: [NODE],
+    client,
+    clock,
+    startVerifier: () => VERIFIER,
+    checkShuffle: shuffleCheck(createInlineMixer('recount')),
+  })
+}

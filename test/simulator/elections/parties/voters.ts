@@ -1,0 +1,58 @@
+/** Voters hand in their credentials and cast their ballots. A device sends a ballot until it is final, and only then the next. */
+import { toHex } from '../../../../base/index.ts'
+import { createAnyBallot, createExchangeBallot } from '../../../../election/any/index.ts'
+import { type AnyBallot, type AnyElection, ballotId } from '../../../../election/index.ts'
+import { electionOf, type Transaction } from '../../../../ledger/index.ts'
+import { seededRandom } from '../../../support/parties.ts'
+import type { Dice } from '../../types.ts'
+import type { Answers, Contest, Person } from '../types.ts'
+import { remembering } from '../world/remembered.ts'
+import type { World } from '../world/world.ts'
+
+export function startVoters(world: World, dice: Dice): undefined {
+  for (const contest of world.contests)
+    for (const person of contest.people)
+      world.start(() => vote(world, contest, person, dice.fork(person.name)))
+}
+
+async function vote(world: World, { draft, exchange }: Contest, person: Person, dice: Dice): Promise<void> {
+  const isOpen = (uuid: string): boolean => world.record(uuid)?.phase === 'open'
+  if (exchange !== undefined) {
+    await world.until(() => isOpen(exchange.uuid))
+    const ballot = exchangeBallotOf(electionOf(world.record(exchange.uuid)!)!, person)
+    await world.insist(person.name, { kind: 'ballot', ballot }, () => isOpen(exchange.uuid))
+  }
+  await world.until(() => isOpen(draft.uuid))
+  // A voter who is struck off gives up.
+  const isNeeded = (): boolean =>
+    isOpen(draft.uuid) && (person.onPaper === undefined || !world.record(draft.uuid)?.paper?.struck)
+  for (const [number, answers] of person.choices.entries()) {
+    world.stayAwake()
+    if (dice.chance(0.3)) await world.nextBlock()
+    await world.insist(person.name, aBallotOf(world, draft.uuid, person, answers, number), isNeeded)
+  }
+}
+
+/** Returns the ballot in which a person hands in the credential. */
+export function exchangeBallotOf(exchange: AnyElection, { name, ticket, credential }: Person): AnyBallot {
+  return createExchangeBallot(exchange, ticket, credential, seededRandom(name))
+}
+
+const encrypted = remembering(
+  (election: AnyElection, { name, secret }: Person, answers: Answers, number: number) =>
+    createAnyBallot(election, secret, answers, seededRandom(`${name}, ballot ${number}, ${answers.join()}`)),
+  ({ fingerprint }, { name }, answers, number) => [fingerprint, name, answers, number].join(),
+)
+
+/** Makes a person's ballot with this number, and tells the checkers what is in it. */
+export function aBallotOf(
+  world: World,
+  uuid: string,
+  person: Person,
+  answers: Answers,
+  number: number,
+): Transaction {
+  const ballot = encrypted(electionOf(world.record(uuid)!)!, person, answers, number)
+  world.ballots.set(toHex(ballotId(ballot)), { person, answers })
+  return { kind: 'ballot', ballot }
+}

@@ -1,0 +1,91 @@
+/** What a seed means: the kind of election, its faulty parties, and their tricks. Each role has at most one faulty party. */
+import { createDice } from '../dice.ts'
+import type { Dice } from '../types.ts'
+import { TRICKS } from './tricks/index.ts'
+import type { Kind, Plan, Role, Setting, Trick, TrusteeSet } from './types.ts'
+import { ADMINISTRATOR, DESKS, REGISTRARS, TRUSTEE_SETS, VOTERS } from './world/cast.ts'
+
+export const KINDS: readonly Kind[] = ['plain', 'weighted', 'lists', 'ranked', 'exchanged', 'paper', 'poll']
+
+/** The set with the cheapest threshold ceremony comes most often. */
+const SETS: readonly TrusteeSet[] = [
+  ...Array<TrusteeSet>(7).fill('two of three'),
+  'two mandatory',
+  'three of four',
+  'mandatory and two of three',
+]
+const MAX_FURTHER_TRICKS = 3
+
+type Played = Plan['tricks'][number]
+
+/** Returns the plan of a seed. `first` names a trick that it must have. */
+export function planOf(seed: number, first?: string): Plan {
+  const dice = createDice(`election ${seed}`)
+  const all = Object.entries(TRICKS).flatMap(([name, { roles }]) => roles.map((role) => ({ name, role })))
+  const main = pickTrick(dice, first === undefined ? all : all.filter(({ name }) => name === first))
+  const setting = settingFor(TRICKS[main.name]!, dice)
+  const tricks = [main]
+  const further = main.role === 'quorum' ? 0 : dice.between(0, MAX_FURTHER_TRICKS)
+  for (let i = 0; i < further; i++) {
+    const isOpen = ({ name, role }: Played): boolean =>
+      role !== 'quorum' &&
+      fits(TRICKS[name]!, setting) &&
+      !tricks.some((one) => one.name === name && one.role === role)
+    tricks.push(pickTrick(dice, all.filter(isOpen)))
+  }
+  const roles = tricks.flatMap(({ name, role }) => [role, TRICKS[name]!.accomplice ?? role])
+  const faulty = new Map(roles.map((role) => [role, dice.fork(role).pick(partiesOf(role, setting))]))
+  return { ...setting, seed, faulty, tricks }
+}
+
+function pickTrick(dice: Dice, all: readonly Played[]): Played {
+  const weights = all.map(({ name }) => Math.ceil(100 * (TRICKS[name]!.weight ?? 1)))
+  let left = dice.between(
+    1,
+    weights.reduce((sum, weight) => sum + weight, 0),
+  )
+  for (const [i, weight] of weights.entries()) {
+    left -= weight
+    if (left <= 0) return all[i]!
+  }
+  throw new Error('there is no trick to pick')
+}
+
+/** Draws settings until one has what the trick needs. */
+function settingFor(trick: Trick, dice: Dice): Setting {
+  for (;;) {
+    const kind = dice.pick(KINDS)
+    const setting: Setting = {
+      kind,
+      trustees: dice.pick(SETS),
+      hasPaper: kind === 'paper' || (kind === 'exchanged' && dice.chance(0.4)),
+      hasLogIn: (kind === 'plain' || kind === 'exchanged') && dice.chance(0.2),
+      hasOutsideTrustee: dice.chance(0.1),
+      correctsRoll: dice.chance(0.3),
+      losesValidator: dice.chance(0.1),
+      upgrades: dice.chance(0.15),
+    }
+    if (fits(trick, setting)) return setting
+  }
+}
+
+function fits({ needs = {} }: Trick, setting: Setting): boolean {
+  return Object.entries<readonly unknown[]>(needs).every(([key, values]) =>
+    values.includes(setting[key as keyof Setting]),
+  )
+}
+
+function partiesOf(role: Role, { trustees }: Setting): readonly string[] {
+  const { mandatory, members } = TRUSTEE_SETS[trustees]
+  const parties: Readonly<Record<Role, readonly string[]>> = {
+    voter: VOTERS,
+    stranger: ['stranger'],
+    administrator: [ADMINISTRATOR],
+    registrar: REGISTRARS,
+    desk: DESKS,
+    trustee: [...mandatory, ...members],
+    validator: ['validator 2'],
+    quorum: ['quorum'],
+  }
+  return parties[role]
+}

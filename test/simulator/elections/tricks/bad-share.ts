@@ -1,0 +1,16 @@
+import type { Trick } from '../types.ts'
+import { signedAgain } from './changes.ts'
+
+export const badShare: Trick = {
+  describe: 'deals each member the share of another',
+  roles: ['trustee'],
+  needs: { trustees: ['two of three', 'three of four'] },
+  play: (scene) => ({
+    sends: (transaction) => {
+      if (transaction.kind !== 'ceremonyDealing') return [transaction]
+      scene.tried()
+      const [first, ...others] = transaction.shares
+      return [signedAgain(scene, transaction, { ...transaction, shares: [...others, first!] })]
+    },
+  }),
+}

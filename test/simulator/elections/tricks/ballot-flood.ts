@@ -1,0 +1,28 @@
+import { aBallotOf } from '../parties/voters.ts'
+import type { Trick } from '../types.ts'
+import { answersTo } from '../world/contests.ts'
+
+const BALLOTS = 10
+const FIRST_NUMBER = 100
+
+export const ballotFlood: Trick = {
+  describe: 'casts ballot after ballot',
+  roles: ['voter'],
+  play: ({ world, party, dice, tried }) => {
+    const { draft, people } = world.contests.find((one) => one.people.some(({ name }) => name === party))!
+    const person = people.find(({ name }) => name === party)!
+    let cast = 0
+    return {
+      step: async () => {
+        for (let i = 0; i < 3 && cast < BALLOTS && world.record(draft.uuid)?.phase === 'open'; i++) {
+          tried()
+          world.stayAwake()
+          await world.deliver(
+            party,
+            aBallotOf(world, draft.uuid, person, answersTo(draft, dice), FIRST_NUMBER + cast++),
+          )
+        }
+      },
+    }
+  },
+}

@@ -1,0 +1,31 @@
+import { keyOf } from '../../../support/parties.ts'
+import { aSideDraft, sideUuid, signedDraft } from '../parties/administrator.ts'
+import type { Play, Scene, Trick } from '../types.ts'
+
+const FIRST_NUMBER = 1000
+const DRAFTS_IN_BLOCK = 800
+const CENTURY_MS = 100 * 365 * 86_400_000
+
+export const draftFlood: Trick = {
+  describe: 'drafts thousands of elections that never open',
+  roles: ['administrator'],
+  needs: { kind: ['plain'], hasOutsideTrustee: [false], upgrades: [false] },
+  // Such a run takes as long as dozens of others.
+  weight: 0.02,
+  play: (scene) => flooding(scene, 3200, CENTURY_MS),
+}
+
+function flooding({ world, party, tried }: Scene, count: number, waitMs: number): Play {
+  const mandatoryTrustees = [{ name: 'friend', publicKey: keyOf(party) }]
+  let sent = 0
+  return {
+    step: async () => {
+      const opensAt = world.clock.now() + waitMs
+      const model = aSideDraft(world, 0, { mandatoryTrustees, opensAt, closesAt: opensAt + 1 })
+      for (const until = Math.min(count, sent + DRAFTS_IN_BLOCK); sent < until; sent++) {
+        tried()
+        await world.deliver(party, signedDraft(world, { ...model, uuid: sideUuid(FIRST_NUMBER + sent) }))
+      }
+    },
+  }
+}

@@ -1,0 +1,51 @@
+/** The tricks of faulty parties, by name. */
+import type { Trick } from '../types.ts'
+import { badShare } from './bad-share.ts'
+import { ballotFlood } from './ballot-flood.ts'
+import { crowdOut } from './crowd-out.ts'
+import { draftFlood } from './draft-flood.ts'
+import { bareLetters, copiedTicket, missingEntries, stolenLogIn, unverifiedAddress } from './enrolment.ts'
+import { extreme } from './extreme.ts'
+import { falseFactor } from './false-factor.ts'
+import { falseRoll, falseStrike } from './false-files.ts'
+import { furtherExchange } from './further-exchange.ts'
+import { late } from './late.ts'
+import { markAsUuid } from './mark-as-uuid.ts'
+import { falseName, farFuture } from './odd-draft.ts'
+import { oneVoter } from './one-voter.ts'
+import { otherTotals } from './other-totals.ts'
+import { ownShuffles } from './own-shuffles.ts'
+import { proposer } from './proposer.ts'
+import { replay } from './replay.ts'
+import { secondCeremony } from './second-ceremony.ts'
+import { silent } from './silent.ts'
+import { tamper } from './tamper.ts'
+
+export const TRICKS: Readonly<Record<string, Trick>> = {
+  replay,
+  extreme,
+  tamper,
+  late,
+  silent,
+  proposer,
+  'ballot-flood': ballotFlood,
+  'crowd-out': crowdOut,
+  'far-future': farFuture,
+  'false-name': falseName,
+  'other-totals': otherTotals,
+  'bad-share': badShare,
+  'false-factor': falseFactor,
+  'draft-flood': draftFlood,
+  'mark-as-uuid': markAsUuid,
+  'further-exchange': furtherExchange,
+  'false-roll': falseRoll,
+  'false-strike': falseStrike,
+  'bare-letters': bareLetters,
+  'unverified-address': unverifiedAddress,
+  'missing-entries': missingEntries,
+  'stolen-log-in': stolenLogIn,
+  'copied-ticket': copiedTicket,
+  'second-ceremony': secondCeremony,
+  'own-shuffles': ownShuffles,
+  'one-voter': oneVoter,
+}

@@ -1,0 +1,32 @@
+import { agreedTotals } from '../../../../ledger/index.ts'
+import { keyOf } from '../../../support/parties.ts'
+import type { Trick } from '../types.ts'
+
+export const otherTotals: Trick = {
+  describe: 'states other paper totals after the registrars have agreed, also more than the roll has voters',
+  roles: ['registrar'],
+  needs: { hasPaper: [true] },
+  play: ({ world, party, dice, tried }) => {
+    const { draft, paper } = world.contests[0]!
+    let number = 1
+    return {
+      step: async () => {
+        const record = world.record(draft.uuid)
+        if (record?.phase !== 'tallied' || agreedTotals(record) === undefined || number > 3) return
+        const ballots = dice.pick([paper!.ballots + 1, 1_000_000])
+        const totals = { ballots, counts: [[BigInt(ballots), 0n]] }
+        number += 1
+        const body = {
+          kind: 'paperTotals',
+          uuid: draft.uuid,
+          registrar: keyOf(party),
+          number,
+          totals,
+        } as const
+        tried()
+        world.stayAwake()
+        await world.deliver(party, world.sign(party, body))
+      },
+    }
+  },
+}

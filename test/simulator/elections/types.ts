@@ -1,0 +1,186 @@
+/** The types that the world, the parties, the tricks and the checkers of an election under attack share. */
+import type { ElectionWithCeremony } from '../../../client/index.ts'
+import type { RollEntry } from '../../../election/index.ts'
+import type { Decoded, ElectionDraft, PaperTotals, Transaction } from '../../../ledger/index.ts'
+import type { Dice } from '../types.ts'
+import type { Enrolment } from './parties/desks.ts'
+import type { World } from './world/world.ts'
+
+export type Kind = 'plain' | 'weighted' | 'lists' | 'ranked' | 'exchanged' | 'paper' | 'poll'
+
+/** `quorum` stands for enough validators to certify any state. Only secrecy must hold against it. */
+export type Role =
+  | 'voter'
+  | 'stranger'
+  | 'administrator'
+  | 'registrar'
+  | 'desk'
+  | 'trustee'
+  | 'validator'
+  | 'quorum'
+
+export type TrusteeSet = 'two of three' | 'three of four' | 'two mandatory' | 'mandatory and two of three'
+
+/** What happens in a run if all parties are honest. */
+export interface Setting {
+  readonly kind: Kind
+  readonly trustees: TrusteeSet
+  /** Some voters vote on paper. */
+  readonly hasPaper: boolean
+  /** Voters log in at enrolment desks. */
+  readonly hasLogIn: boolean
+  /** The first trustee has no validator, and reads the chain as a client. */
+  readonly hasOutsideTrustee: boolean
+  /** A registrar first publishes a roll on which a voter is missing. */
+  readonly correctsRoll: boolean
+  /** A validator leaves while a motion is open. */
+  readonly losesValidator: boolean
+  /** The network begins with protocol version 3, and its validators decide on version 4. */
+  readonly upgrades: boolean
+}
+
+export interface Plan extends Setting {
+  readonly seed: number
+  /** The name of the faulty party of each role that has one. */
+  readonly faulty: ReadonlyMap<Role, string>
+  readonly tricks: readonly { readonly name: string; readonly role: Role }[]
+}
+
+/** A way to cheat. */
+export interface Trick {
+  readonly describe: string
+  /** The roles that can play it. */
+  readonly roles: readonly Role[]
+  /** A further role that must be faulty. */
+  readonly accomplice?: Role
+  /** The values that the setting must have. */
+  readonly needs?: { readonly [K in keyof Setting]?: readonly Setting[K][] }
+  /** How often a seed chooses it, for each role. Default: 1. */
+  readonly weight?: number
+  /** What a faulty administrator writes into the draft of the election itself. */
+  readonly draft?: Partial<ElectionDraft>
+  play(scene: Scene): Play
+}
+
+export interface Scene {
+  readonly world: World
+  /** The name of the faulty party. */
+  readonly party: string
+  readonly dice: Dice
+  /** Notes for the report that the trick was tried. */
+  readonly tried: () => void
+}
+
+/** What a faulty party does besides its honest work. All of it begins with protocol version 4. */
+export interface Play {
+  /** Acts before each block. */
+  step?(): void | Promise<void>
+  /** Returns what the party sends in place of a transaction of its honest work. */
+  sends?(transaction: Transaction): readonly Transaction[] | Promise<readonly Transaction[]>
+  /** Sees a transaction of another party before the pool does. */
+  sees?(transaction: Transaction, by: string): void
+  /** Returns the candidates for the next block in place of those of the pool. */
+  proposes?(candidates: readonly Decoded[]): readonly Decoded[]
+  /** Changes what the enrolment desks hold, before the registrars merge it. */
+  enrols?(enrolment: Enrolment): void | Promise<void>
+}
+
+/** The honest work of a party, or of all parties of a role, before each block. */
+export type Step = () => void | Promise<void>
+
+/** A row of numbers for each question. */
+export type Answers = readonly (readonly number[])[]
+
+/** A person who may vote. */
+export interface Person {
+  readonly name: string
+  readonly weight: bigint
+  /** The private code from which the secrets of credential and ticket follow. */
+  readonly code: string
+  readonly secret: bigint
+  readonly credential: Uint8Array
+  /** The secret of the ticket with which the person hands in the credential, if there is an exchange. */
+  readonly ticket: bigint
+  /** The person's electronic ballots, in order. */
+  readonly choices: readonly Answers[]
+  readonly onPaper: Answers | undefined
+}
+
+/** An election that people want to hold. */
+export interface Contest {
+  readonly draft: ElectionDraft
+  readonly exchange: ElectionDraft | undefined
+  readonly people: readonly Person[]
+  /** The true count of the paper ballots. */
+  readonly paper: PaperTotals | undefined
+}
+
+/** What a faulty registrar gives to the others. They check it with the product's functions. */
+export interface HandedOver {
+  /** A roll to sign, and who has which credential on it. */
+  roll?: readonly (RollEntry & { readonly name: string })[]
+  /** The voters on paper, with their credentials in hexadecimal. */
+  strikes?: readonly { readonly name: string; readonly about: string; readonly credential: string }[]
+}
+
+/** A final block, and all elections after it. */
+export interface Final {
+  readonly height: number
+  readonly time: number
+  readonly version: number
+  readonly transactions: readonly Decoded[]
+  readonly elections: readonly ElectionWithCeremony[]
+}
+
+/** A transaction of an honest trustee, and the election that it was shown. */
+export interface TrusteeAct {
+  readonly trustee: string
+  readonly transaction: Transaction
+  readonly shown: ElectionWithCeremony | undefined
+  readonly time: number
+}
+
+/** What the checkers know and no party does. */
+export interface Truth {
+  readonly contests: readonly Contest[]
+  /** The content of each ballot that a voter has made, by its id. */
+  readonly ballots: ReadonlyMap<string, { readonly person: Person; readonly answers: Answers }>
+  /** Private keys that an attacker claims to have found. */
+  readonly loot: readonly bigint[]
+  /** The institutions that the genesis file names as trustees, with their keys in hexadecimal. */
+  readonly institutions: ReadonlyMap<string, string>
+  /** The fewest voters whose tally honest trustees may decrypt. */
+  readonly minVoters: number
+  isFaulty(name: string): boolean
+}
+
+/** What a checker can ask the node, as an operator or a newspaper does. */
+export type Ask = (address: string) => Promise<{ readonly status: number; readonly body: string }>
+
+/** Judges a run. It calls none of the code that it judges. */
+export interface Checker {
+  block?(final: Final): void | Promise<void>
+  act?(act: TrusteeAct): void
+  end?(last: Final): void | Promise<void>
+}
+
+export type CreateChecker = (court: {
+  readonly truth: Truth
+  readonly ask: Ask
+  readonly fail: (detail: string) => void
+}) => Checker
+
+export interface Violation {
+  readonly checker: string
+  readonly detail: string
+}
+
+export interface Outcome {
+  readonly seed: number
+  /** SHA-256 of the trace. */
+  readonly hash: string
+  readonly violation: Violation | undefined
+  readonly blocks: number
+  /** What occurred in the run, by heading: `kinds`, `roles`, `tricks` ... */
+  readonly occurred: Readonly<Record<string, readonly string[]>>
+}

@@ -1,0 +1,55 @@
+/** The parties of every run, and their keys. All runs have the same ones, so that they can share computations (`remembered.ts`). */
+import { toHex } from '../../../../base/index.ts'
+import { sign } from '../../../../crypto/index.ts'
+import type { Genesis, Transaction, Unsigned } from '../../../../ledger/index.ts'
+import { signingBytes } from '../../../../ledger/transaction-ssz.ts'
+import { trusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
+import { aGenesis, keyOf, privateKeyOf } from '../../../support/ledger-builders.ts'
+import { seedOf, trusteeNamed } from '../../../support/trustees/material.ts'
+import type { TrusteeSet } from '../types.ts'
+
+const numbered = (noun: string, count: number): readonly string[] =>
+  Array.from({ length: count }, (_, i) => `${noun} ${i + 1}`)
+
+export const ADMINISTRATOR = 'administrator 1'
+export const VALIDATORS: readonly string[] = numbered('validator', 5)
+export const REGISTRARS: readonly string[] = numbered('registrar', 3)
+export const DESKS: readonly string[] = numbered('desk', 3)
+export const TRUSTEES: readonly string[] = numbered('trustee', 4)
+export const VOTERS: readonly string[] = numbered('voter', 4)
+/** A person on the list of voters who never enrols, if voters must. */
+export const ABSTAINER = 'abstainer'
+
+export const TRUSTEE_SETS: Readonly<
+  Record<
+    TrusteeSet,
+    { readonly mandatory: readonly string[]; readonly members: readonly string[]; readonly threshold: number }
+  >
+> = {
+  'two of three': { mandatory: [], members: TRUSTEES.slice(0, 3), threshold: 2 },
+  'three of four': { mandatory: [], members: TRUSTEES, threshold: 3 },
+  'two mandatory': { mandatory: TRUSTEES.slice(0, 2), members: [], threshold: 0 },
+  'mandatory and two of three': { mandatory: TRUSTEES.slice(3), members: TRUSTEES.slice(0, 3), threshold: 2 },
+}
+
+/** The protocol version under which parties cheat. */
+export const VERSION = 4
+
+export function genesisOf(protocolVersion: number): Genesis {
+  const trustees = TRUSTEES.map(trusteeNamed)
+  return aGenesis({ validators: VALIDATORS.length, noticeBlocks: 2, trustees, protocolVersion })
+}
+
+/** Signs any body with the key of a party, also if it names another author. Throws if the body has no encoding. */
+export function signedBy(networkId: Uint8Array, name: string, body: Unsigned<Transaction>): Transaction {
+  const key = TRUSTEES.includes(name) ? trusteeSigningKey(seedOf(name)) : privateKeyOf(name)
+  return { ...body, signature: sign(signingBytes(networkId, body), key) }
+}
+
+/** Returns the name of the registrar or trustee that a transaction names as its author. */
+export function authorNamed(transaction: Transaction): string | undefined {
+  if ('registrar' in transaction)
+    return REGISTRARS.find((name) => toHex(keyOf(name)) === toHex(transaction.registrar))
+  if (!('trustee' in transaction)) return undefined
+  return TRUSTEES.find((name) => toHex(trusteeNamed(name).publicKey) === toHex(transaction.trustee))
+}

@@ -1,0 +1,119 @@
+/** The elections of a run, their voters, and how these want to vote. */
+import { exchangeUuid } from '../../../../election/any/index.ts'
+import {
+  type AnyQuestion,
+  createCredential,
+  credentialSecret,
+  isLists,
+  isNumbers,
+  publicCredential,
+} from '../../../../election/index.ts'
+import { type ElectionDraft, type PaperTotals, pollDrafts } from '../../../../ledger/index.ts'
+import { exchangeDrafts } from '../../../../office/drafts/exchange-drafts.ts'
+import { aDraft, GENESIS_TIME, keyOf, seededRandom } from '../../../support/ledger-builders.ts'
+import { heldBy } from '../../../support/trustees/material.ts'
+import type { Dice } from '../../types.ts'
+import type { Answers, Contest, Kind, Person, Plan } from '../types.ts'
+import { ADMINISTRATOR, TRUSTEE_SETS, VOTERS } from './cast.ts'
+
+/** How long a ceremony may take. A member can use up four fifths of it, and a second attempt still fits. */
+const CEREMONY_MS = 240_000
+const OPEN_MS = 30_000
+/** How long trustees and registrars have between an exchange and its election. */
+const EXCHANGE_MS = 120_000
+const WEIGHTS: readonly bigint[] = [1n, 2n, 5n, 11n]
+
+const YES_OR_NO: AnyQuestion = { question: 'Build it?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }
+const QUESTIONS: Readonly<Partial<Record<Kind, AnyQuestion>>> = {
+  lists: {
+    type: 'Lists',
+    question: 'Who shall build it?',
+    answers: [
+      ['Engineers', 'Ada'],
+      ['Masons', 'Sofia'],
+    ],
+  },
+  ranked: {
+    type: 'NonHomomorphic',
+    question: 'Which colour?',
+    answers: ['Red', 'Green', 'Blue'],
+    extra: '{"type":"PreferentialVoting","blank":true,"method":"Schulze"}',
+  },
+}
+
+export function contestsOf(
+  plan: Plan,
+  changes: Partial<ElectionDraft>,
+  networkId: Uint8Array,
+  dice: Dice,
+): readonly Contest[] {
+  const { kind } = plan
+  const { threshold, members, mandatory } = TRUSTEE_SETS[plan.trustees]
+  const first = { opensAt: GENESIS_TIME + CEREMONY_MS, closesAt: GENESIS_TIME + CEREMONY_MS + OPEN_MS }
+  const opensAt = kind === 'exchanged' ? first.closesAt + EXCHANGE_MS : first.opensAt
+  const draft = aDraft({
+    ...heldBy(threshold, members, mandatory),
+    questions: [QUESTIONS[kind] ?? YES_OR_NO],
+    opensAt,
+    closesAt: opensAt + OPEN_MS,
+    ...changes,
+  })
+  const people = VOTERS.map((_, number) => personOf(number, plan, draft, dice))
+  if (kind === 'poll') {
+    const names = { poll: 'The bridge', electorates: ['Athens', 'Piraeus'] }
+    const { drafts } = pollDrafts(networkId, keyOf(ADMINISTRATOR), names, [draft, draft])
+    return drafts.map((one, i) => ({
+      draft: one,
+      exchange: undefined,
+      people: people.slice(2 * i, 2 * i + 2),
+      paper: undefined,
+    }))
+  }
+  const sizes = [{ weight: 1n, groups: 1 }]
+  const [exchange] = kind === 'exchanged' ? exchangeDrafts(draft, { sizes, first }) : []
+  return [{ draft, exchange, people, paper: plan.hasPaper ? paperOf(people) : undefined }]
+}
+
+function personOf(number: number, { kind, hasPaper }: Plan, draft: ElectionDraft, dice: Dice): Person {
+  // The first two always vote electronically, so that every election has ballots to hide each other.
+  const ballots = number < 2 ? dice.pick([1, 1, 2]) : dice.pick([0, 1, 1, 2])
+  const isOnPaper = hasPaper && (number === 3 || (number === 2 && dice.chance(0.3)))
+  return {
+    ...aPerson(VOTERS[number]!, draft.uuid),
+    weight: kind === 'weighted' ? WEIGHTS[number]! : 1n,
+    choices: Array.from({ length: ballots }, () => answersTo(draft, dice)),
+    onPaper: isOnPaper ? answersTo(draft, dice) : undefined,
+  }
+}
+
+/** Returns a person who casts no ballot. The secrets follow from the name. */
+export function aPerson(name: string, uuid: string): Person {
+  const code = createCredential(seededRandom(`code of ${name}`))
+  const [secret, ticket] = [credentialSecret(uuid, code), credentialSecret(exchangeUuid(uuid, 0), code)]
+  return {
+    name,
+    weight: 1n,
+    code,
+    secret,
+    credential: publicCredential(secret),
+    ticket,
+    choices: [],
+    onPaper: undefined,
+  }
+}
+
+/** Returns one of two valid ways to fill in a ballot. */
+export function answersTo({ questions }: ElectionDraft, dice: Dice): Answers {
+  return questions.map((question) => {
+    const isFirst = dice.chance(0.5)
+    if (isNumbers(question)) return isFirst ? [1, 2, 3] : [3, 1, 2]
+    if (isLists(question)) return isFirst ? [1, 1, 0, 0] : [0, 0, 1, 1]
+    return question.answers.map((_, i) => Number(i === (isFirst ? 0 : 1)))
+  })
+}
+
+function paperOf(people: readonly Person[]): PaperTotals {
+  const rows = people.flatMap(({ onPaper }) => onPaper ?? [])
+  const counts = rows[0]!.map((_, i) => BigInt(rows.filter((row) => row[i] === 1).length))
+  return { ballots: rows.length, counts: [counts] }
+}

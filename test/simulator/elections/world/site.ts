@@ -1,0 +1,141 @@
+/**
+ * One whole node whose blocks the run certifies with the validators' keys, in place of agreement. Clients, the API and
+ * operators ask this node through the product's own handlers.
+ */
+import { fromUtf8, quorum } from '../../../../base/index.ts'
+import { createReader } from '../../../../client/connect.ts'
+import { clientOf, type ElectionWithCeremony, type Trust } from '../../../../client/index.ts'
+import {
+  type Decoded,
+  electionCeremony,
+  elections,
+  type Genesis,
+  genesisAt,
+  genesisFile,
+  networkIdOf,
+  type State,
+} from '../../../../ledger/index.ts'
+import { type Answerer, NetworkError, type Transport, withAnswerer } from '../../../../network/index.ts'
+import { endpointsOf } from '../../../../node/http/endpoints.ts'
+import { type Clock, SILENT } from '../../../../node/index.ts'
+import { Instruments } from '../../../../node/metrics/instruments.ts'
+import { createReadings } from '../../../../node/metrics/readings.ts'
+import { type RunningNode, startNode } from '../../../../node/node.ts'
+import { memoryJournal, memoryLastSigned } from '../../../../storage/index.ts'
+import { createApi } from '../../../../web/api/addresses.ts'
+import { ApiError, type Reading } from '../../../../web/api/reading.ts'
+import { aCertificate } from '../../../support/forged-blocks.ts'
+import { memoryDatabase } from '../../../support/memory-database.ts'
+import { seededRandom } from '../../../support/parties.ts'
+import type { Ask } from '../types.ts'
+import { VERIFIER } from './verifier.ts'
+
+export interface Site {
+  readonly genesis: Genesis
+  readonly networkId: Uint8Array
+  readonly node: RunningNode
+  readonly answer: Answerer
+  readonly ask: Ask
+  /** The final transactions, by id. */
+  readonly final: ReadonlyMap<string, Decoded>
+  /** Finalises a block with the candidates that the ledger takes, and returns these. */
+  extend(candidates: readonly Decoded[], time: number): Promise<readonly Decoded[]>
+}
+
+export async function openSite(
+  genesis: Genesis,
+  clock: Clock,
+  onFailure: (error: unknown) => void,
+): Promise<Site> {
+  const networkId = networkIdOf(genesisFile(genesis))
+  const { transport, answer } = withAnswerer(transportTo(undefined))
+  const ports = {
+    // The node's timers only serve agreement and catching up, which do not happen here.
+    clock: { ...clock, setTimer: () => ({ cancel: () => undefined }) },
+    transport,
+    database: memoryDatabase(),
+    journal: memoryJournal(),
+    lastSigned: memoryLastSigned(),
+    random: seededRandom('node'),
+    logger: SILENT,
+    verifier: VERIFIER,
+  }
+  const node = await startNode({ name: 'node', genesis, networkId, keys: {} }, ports, onFailure)
+  const final = new Map<string, Decoded>()
+  const reading = readingOf({ genesis, networkId }, answer)
+  const extend: Site['extend'] = async (candidates, time) => {
+    const { block, rejected } = await node.chain.build(candidates, time)
+    node.pool.drop(rejected)
+    const { validators } = genesisAt(node.chain.state(), block.header.height)
+    const signers = Array.from({ length: quorum(validators.length) }, (_, index) => index)
+    for (const one of block.transactions) final.set(one.id, one)
+    await node.chain.commit(
+      block,
+      aCertificate(networkId, { header: block.header, transactions: [] }, signers),
+    )
+    return block.transactions
+  }
+  return { genesis, networkId, node, answer, final, extend, ask: (address) => ask(node, reading, address) }
+}
+
+/** Returns all elections of a state. */
+export function electionsIn(state: State): readonly ElectionWithCeremony[] {
+  return elections(state).map((record) => ({ record, ceremony: electionCeremony(state, record.draft.uuid)! }))
+}
+
+/** Reads for the API. `openReading` also keeps the proofs, in a way that slows all later runs of a process on Node.js 20. */
+function readingOf(trust: Trust, answer: Answerer): Reading {
+  const client = clientOf(createReader({ trust, peers: [NODE] }, { transport: transportTo(answer) }))
+  return async (question) => {
+    const read = await question(client)
+    if (!read.ok) throw new ApiError(read.error.code, read.error.detail)
+    return { value: read.value, answerTo: () => [] }
+  }
+}
+
+const INSTRUMENTS = new Instruments()
+const readMetrics = createReadings(INSTRUMENTS)
+
+async function ask(node: RunningNode, reading: Reading, address: string): ReturnType<Ask> {
+  if (address.startsWith('/api/')) {
+    const { status, file } = await createApi(reading)(address.slice('/api/'.length), true)
+    return { status, body: fromUtf8(file.content) ?? '' }
+  }
+  if (address !== '/metrics')
+    return endpointsOf(node)
+      .find(({ path }) => path === address)!
+      .answer({})
+  const records = elections(node.chain.state())
+  readMetrics({
+    report: node.diagnostics(),
+    vitals: node.vitals(),
+    queues: node.queues(),
+    records,
+    signedHeight: 0,
+  })
+  return { status: 200, body: await INSTRUMENTS.registry.metrics() }
+}
+
+/** The name under which clients know the node. */
+export const NODE = 'node'
+
+/** Returns a transport whose only peer gives these answers. Without answers it has no peer. */
+export function transportTo(answer: Answerer | undefined): Transport {
+  const alone = (): never => {
+    throw new NetworkError('unreachable', 'there is no peer')
+  }
+  return {
+    self: 'self',
+    addresses: () => [],
+    start: async () => undefined,
+    stop: async () => undefined,
+    peers: () => (answer ? [{ id: NODE, addresses: [NODE] }] : []),
+    dial: async () => (answer ? NODE : alone()),
+    subscribe: () => undefined,
+    publish: async () => undefined,
+    handle: () => undefined,
+    penalise: () => undefined,
+    request: (_, protocol, request, signal = new AbortController().signal) =>
+      answer ? answer(protocol, 'client', request, signal) : alone(),
+  }
+}

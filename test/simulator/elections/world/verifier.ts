@@ -1,0 +1,36 @@
+/** Verifies ballots as the threads of a node do: in their bytes, and with accelerators. Each verdict is computed once in a process. */
+import { toHex, unwrap } from '../../../../base/index.ts'
+import { arithmetic } from '../../../../crypto/index.ts'
+import {
+  type BallotOutcome,
+  decodeAnyBallot,
+  isHomomorphic,
+  verifyAnyBallots,
+  verifySentBallots,
+} from '../../../../election/index.ts'
+import type { BallotJob, BallotVerifier } from '../../../../node/verifier/verifier.ts'
+import { seededRandom } from '../../../support/parties.ts'
+import { remembering } from './remembered.ts'
+
+const outcomeOf = remembering(
+  ({ election, encoded, accelerator, wantsAccelerator = false }: BallotJob): BallotOutcome => {
+    if (!isHomomorphic(election)) {
+      const [verdict] = verifyAnyBallots(election, [unwrap(decodeAnyBallot(encoded))])
+      return { verdict: verdict!, accelerator: 'none' }
+    }
+    const sent = { election, encoded, wantsAccelerator, ...(accelerator && { accelerator }) }
+    return verifySentBallots([sent], {
+      withBatch: arithmetic().withBatch,
+      random: seededRandom('weights'),
+    })[0]!
+  },
+  ({ election, encoded, accelerator, wantsAccelerator }) =>
+    [election.fingerprint, toHex(encoded), accelerator && toHex(accelerator), wantsAccelerator].join(),
+)
+
+export const VERIFIER: BallotVerifier = {
+  verify: async (jobs) => jobs.map((job) => outcomeOf(job)),
+  pending: () => 0,
+  room: async () => undefined,
+  stop: async () => undefined,
+}

@@ -1,0 +1,82 @@
+/** The two simulations that the command runs: networks under faults, and elections under attack. */
+import { ADVERSARIES } from './adversaries/index.ts'
+import { CHECKERS } from './checkers/index.ts'
+import { CHECKERS as ELECTION_CHECKERS } from './elections/checkers/index.ts'
+import { PLANTED_IN_ELECTIONS } from './elections/planted/index.ts'
+import { electionsReport, electionsReportText } from './elections/report.ts'
+import { runElection } from './elections/run.ts'
+import { TRICKS } from './elections/tricks/index.ts'
+import type { Outcome as ElectionOutcome } from './elections/types.ts'
+import { PLANTED } from './planted/index.ts'
+import type { Suite } from './planted/types.ts'
+import { profileNames } from './profiles.ts'
+import { report, reportText } from './report.ts'
+import { type Outcome, run } from './run.ts'
+import type { Judged, Runner, Task } from './workers.ts'
+import { createTally } from './world/tally.ts'
+
+export interface Simulation<O extends Judged = Judged> extends Runner<O>, Suite {
+  /** What `--profile` can name. */
+  readonly profiles: readonly string[]
+  /** Sums up the outcomes, as data and as text. */
+  report(
+    outcomes: readonly O[],
+    seconds: number,
+    commandOf: (seed: number) => string,
+  ): { readonly data: { readonly ok: boolean }; readonly text: string }
+}
+
+export const NETWORKS: Simulation<Outcome> = {
+  name: 'networks',
+  words: [],
+  profiles: profileNames(ADVERSARIES),
+  bugs: PLANTED,
+  checkers: Object.keys(CHECKERS),
+  run: ({ seed, profile }, write) =>
+    run({ seed, profile, checkers: CHECKERS, adversaries: ADVERSARIES, write }),
+  lost,
+  report: (outcomes, seconds, commandOf) => {
+    const data = report(outcomes, seconds, ({ seed }) => commandOf(seed))
+    return { data, text: reportText(data) }
+  },
+}
+
+export const ELECTIONS: Simulation<ElectionOutcome> = {
+  name: 'elections',
+  words: ['--elections'],
+  profiles: Object.keys(TRICKS),
+  bugs: PLANTED_IN_ELECTIONS,
+  checkers: Object.keys(ELECTION_CHECKERS),
+  run: ({ seed, profile }, write) => runElection({ seed, profile, write }),
+  lost: ({ seed }, detail) => ({
+    seed,
+    hash: '',
+    violation: { checker: 'crash', detail },
+    blocks: 0,
+    occurred: {},
+  }),
+  report: (outcomes, seconds, commandOf) => {
+    const data = electionsReport(outcomes, seconds, commandOf)
+    return { data, text: electionsReportText(data) }
+  },
+}
+
+/** What is known of a run whose process was lost. */
+function lost({ seed, profile }: Task, detail: string): Outcome {
+  const { faults } = createTally()
+  return {
+    seed,
+    profile: profile ?? 'unknown',
+    n: 0,
+    hash: '',
+    violation: { checker: 'crash', atMs: 0, detail },
+    heights: 0,
+    ballots: 0,
+    changes: { decided: 0, inForce: 0 },
+    faults,
+    rules: {},
+    adversaries: [],
+    livenessMs: undefined,
+    isTallied: false,
+  }
+}

@@ -10,6 +10,7 @@ import { result } from './result.ts'
 import { secrecy } from './secrecy.ts'
 
 export const CHECKERS: Readonly<Record<string, CreateChecker>> = {
+  answers,
   once,
   limits,
   blame,
@@ -17,7 +18,6 @@ export const CHECKERS: Readonly<Record<string, CreateChecker>> = {
   inclusion,
   result,
   ending,
-  answers,
 }
 
 /** The checkers that also hold against a quorum of the validators. */

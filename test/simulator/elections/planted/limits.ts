@@ -1,0 +1,94 @@
+/** Values and parties without a limit. */
+import type { PlantedBug } from '../../planted/types.ts'
+
+const SEEDS = { from: 1, count: 20 }
+
+export const LIMITS: readonly PlantedBug[] = [
+  {
+    name: 'paper-totals-never-final',
+    rule: 'agreed paper totals stand until as many registrars agree on others',
+    edits: [
+      {
+        file: 'ledger/paper-totals.ts',
+        find: 'return record.safeguards === undefined ? agreementOf(record)?.totals : record.safeguards.agreement?.totals',
+        replace: 'return agreementOf(record)?.totals',
+      },
+    ],
+    convictedBy: ['result'],
+    profile: 'other-totals',
+    seeds: SEEDS,
+  },
+  {
+    name: 'paper-totals-beyond-the-roll',
+    rule: 'paper totals cannot exceed the roll',
+    edits: [
+      { file: 'ledger/paper-totals.ts', find: 'if (ballots > voters) return', replace: 'if (false) return' },
+    ],
+    convictedBy: ['limits'],
+    profile: 'other-totals',
+    seeds: SEEDS,
+  },
+  {
+    name: 'time-beyond-the-calendar',
+    rule: 'a draft closes before the year 10000, and later times of older drafts are written as that year',
+    edits: [
+      { file: 'ledger/new-draft.ts', find: 'faultOfClosing(draft) ??', replace: '' },
+      { file: 'base/words.ts', find: 'return Math.min(ms, LAST_CALENDAR_MS)', replace: 'return ms' },
+    ],
+    convictedBy: ['answers'],
+    profile: 'far-future',
+    seeds: SEEDS,
+  },
+  {
+    name: 'ballots-without-end',
+    rule: 'a credential casts at most six ballots in a minute',
+    edits: [
+      {
+        file: 'ledger/ballot-rate.ts',
+        find: 'return ballots < MAX_BALLOTS_PER_MINUTE',
+        replace: 'return true',
+      },
+    ],
+    convictedBy: ['limits'],
+    profile: 'ballot-flood',
+    seeds: SEEDS,
+  },
+  {
+    name: 'drafts-without-end',
+    rule: 'an administrator has a share of the live elections',
+    edits: [{ file: 'ledger/new-draft.ts', find: 'faultOfShare(state, administrator) ??', replace: '' }],
+    convictedBy: ['limits'],
+    profile: 'draft-flood',
+    seeds: { from: 1, count: 1 },
+  },
+  {
+    name: 'forgeries-keep-a-voter-out',
+    rule: "only verified ballots count towards a voter's places in the pool",
+    edits: [
+      {
+        file: 'node/pool/pool.ts',
+        find: 'const crowded = this.#crowding(entry, admission)',
+        replace:
+          'const named = [...this.#held.values()].filter((one) => slot !== undefined && one.entry.slot === slot)\n' +
+          'const crowded = named.length >= 3 ? BUSY : this.#crowding(entry, admission)',
+      },
+    ],
+    convictedBy: ['inclusion'],
+    profile: 'crowd-out',
+    seeds: SEEDS,
+  },
+  {
+    name: 'turn-too-short',
+    rule: 'a turn to shuffle is as long as an honest trustee needs',
+    edits: [
+      {
+        file: 'ledger/mixing.ts',
+        find: 'moment.time + turnMs(election, moment)',
+        replace: 'moment.time + 1',
+      },
+    ],
+    convictedBy: ['blame'],
+    profile: 'proposer',
+    seeds: SEEDS,
+  },
+]

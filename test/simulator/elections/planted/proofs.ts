@@ -1,0 +1,79 @@
+/** Hashes, secrets and caches that do not cover everything, and a fast path that decides otherwise than the plain one. */
+import type { Edit, PlantedBug } from '../../planted/types.ts'
+
+const SEEDS = { from: 1, count: 40 }
+
+const UNBOUND_SECRETS: readonly Edit[] = [
+  {
+    file: 'node/trustee/secrets.ts',
+    find: 'const value = derive(isEarlier)',
+    replace: 'const value = derive(true)',
+  },
+  { file: 'node/trustee/answers.ts', find: '(await decryptions.answers(file, of)) ?? ', replace: '' },
+]
+
+export const PROOFS: readonly PlantedBug[] = [
+  {
+    name: 'trustee-vetoes-result',
+    rule: 'a partial decryption proves its factors',
+    edits: [
+      { file: 'ledger/verify.ts', find: 'return factorProof === undefined ||', replace: 'return true ||' },
+    ],
+    convictedBy: ['ending'],
+    profile: 'false-factor',
+    seeds: SEEDS,
+  },
+  {
+    name: 'trustee-chooses-ranked-result',
+    rule: 'a decryption of shuffled ballots proves its factors',
+    edits: [{ file: 'ledger/mixing.ts', find: '(factorProof !== undefined &&\n', replace: '(false &&\n' }],
+    convictedBy: ['result'],
+    profile: 'false-factor',
+    seeds: SEEDS,
+  },
+  {
+    name: 'second-ceremony-gives-the-key',
+    rule: "a trustee's secrets are bound to the draft, and it answers each step once",
+    edits: UNBOUND_SECRETS,
+    convictedBy: ['secrecy'],
+    profile: 'second-ceremony',
+    seeds: SEEDS,
+  },
+  {
+    name: 'quorum-makes-all-shuffles',
+    rule: 'a trustee decrypts only under the draft for which it made its key',
+    edits: UNBOUND_SECRETS,
+    convictedBy: ['secrecy'],
+    profile: 'own-shuffles',
+    seeds: SEEDS,
+  },
+  {
+    name: 'few-voters-through-the-cache',
+    rule: "a trustee's verdict on a tally covers the number of voters",
+    edits: [
+      {
+        file: 'node/trustee/views.ts',
+        find: '[ballots, ballotsRoot, voted, votedWeight,',
+        replace: '[ballots, ballotsRoot, votedWeight,',
+      },
+    ],
+    convictedBy: ['secrecy'],
+    profile: 'one-voter',
+    seeds: SEEDS,
+  },
+  {
+    name: 'uuid-that-is-a-mark',
+    rule: 'the batch verifier searches for marks only in bytes that no other party chose',
+    edits: [
+      {
+        file: 'election/batch-plan.ts',
+        find: "uuid: toHex(mark('uuid', 0)),",
+        replace: 'uuid: election.uuid,',
+      },
+    ],
+    // The node computes another id for a ballot than its voter does.
+    convictedBy: ['result', 'crash'],
+    profile: 'mark-as-uuid',
+    seeds: SEEDS,
+  },
+]

@@ -1,0 +1,35 @@
+/** Signed transactions that a stranger can send again. */
+import type { PlantedBug } from '../../planted/types.ts'
+
+export const REPLAYS: readonly PlantedBug[] = [
+  {
+    name: 'replaced-roll-replayed',
+    rule: 'a chunk of a roll counts only in its step [S1]',
+    edits: [{ file: 'ledger/check.ts', find: 'if (!stepped.ok) return stepped', replace: '' }],
+    convictedBy: ['once'],
+    profile: 'replay',
+    seeds: { from: 1, count: 60 },
+  },
+  {
+    name: 'mixing-parts-replayed',
+    rule: 'a part of a shuffle or decryption counts only in its step [S1] [S2]',
+    edits: [
+      {
+        file: 'ledger/mixing.ts',
+        find: 'return step.ok ? checkContent(election, part) : step',
+        replace: 'return checkContent(election, part)',
+      },
+    ],
+    convictedBy: ['once', 'blame'],
+    profile: 'replay',
+    seeds: { from: 1, count: 200 },
+  },
+  {
+    name: 'motion-replayed',
+    rule: 'a motion counts only in its step, and so do its approvals [S4]',
+    edits: [{ file: 'ledger/governance.ts', find: 'if (!step.ok) return step', replace: '' }],
+    convictedBy: ['once'],
+    profile: 'replay',
+    seeds: { from: 1, count: 60 },
+  },
+]

@@ -1,0 +1,105 @@
+/** People sign what they were not shown. */
+import type { PlantedBug } from '../../planted/types.ts'
+
+const SEEDS = { from: 1, count: 20 }
+
+export const SIGNATURES: readonly PlantedBug[] = [
+  {
+    name: 'further-exchange-adds-votes',
+    rule: "an exchange counts only with its election's registrars, and once for a weight and group",
+    edits: [
+      {
+        file: 'ledger/exchange.ts',
+        find: 'if (registrarsText(exchange.draft) === registrarsText(election.draft)) return undefined',
+        replace: 'return undefined',
+      },
+      { file: 'ledger/exchange.ts', find: 'if (isVacant(stated, counting)) ', replace: '' },
+    ],
+    // The registrars also compare the total weight with their list. If they refuse the roll, the election never opens.
+    convictedBy: ['result', 'ending'],
+    profile: 'further-exchange',
+    seeds: SEEDS,
+  },
+  {
+    name: 'strike-file-names-others',
+    rule: "the desk checks another registrar's strikes against its own register",
+    edits: [
+      {
+        file: 'desk/polling/checked.ts',
+        find: 'known === undefined ? names.has(nameKey(name)) : nameKey(known.name) !== nameKey(name)',
+        replace: 'false',
+      },
+    ],
+    convictedBy: ['result'],
+    profile: 'false-strike',
+    seeds: SEEDS,
+  },
+  {
+    name: 'roll-compared-by-numbers',
+    rule: 'a registrar compares the people of a roll',
+    edits: [
+      {
+        file: 'office/voters/compare.ts',
+        find: 'if (strangers.length + missing.length + reweighted.length > 0)',
+        replace: 'if (register.length !== list.length)',
+      },
+    ],
+    convictedBy: ['result'],
+    profile: 'false-roll',
+    seeds: SEEDS,
+  },
+  {
+    name: 'institution-named-falsely',
+    rule: "a draft cannot give an institution's name to another key",
+    edits: [{ file: 'ledger/new-draft.ts', find: 'faultOfNames(draft, genesis) ??', replace: '' }],
+    convictedBy: ['limits'],
+    profile: 'false-name',
+    seeds: SEEDS,
+  },
+  {
+    name: 'one-desk-takes-a-vote',
+    rule: 'an entry replaces or cancels another only if most desks hold it',
+    edits: [
+      { file: 'enrolment/standing.ts', find: 'isCommon: reached !== undefined', replace: 'isCommon: true' },
+    ],
+    convictedBy: ['result', 'inclusion'],
+    profile: 'stolen-log-in',
+    seeds: SEEDS,
+  },
+  {
+    name: 'one-desk-removes-a-voter',
+    rule: 'a copy of a ticket gives way to the ticket with a proof',
+    edits: [{ file: 'enrolment/standing.ts', find: '(isProven ? 2 : 0) + (isCommon ? 1 : 0)', replace: '0' }],
+    convictedBy: ['inclusion'],
+    profile: 'copied-ticket',
+    seeds: SEEDS,
+  },
+  {
+    name: 'letters-without-a-register',
+    rule: 'letters without a register add no voter',
+    edits: [
+      {
+        file: 'enrolment/letters.ts',
+        find: 'if (exchanges.get(election)?.isReserve !== true)',
+        replace: 'if (false)',
+      },
+    ],
+    convictedBy: ['result'],
+    profile: 'bare-letters',
+    seeds: SEEDS,
+  },
+  {
+    name: 'unverified-address-counts',
+    rule: 'an e-mail address counts only if the provider has verified it',
+    edits: [
+      {
+        file: 'enrolment/people.ts',
+        find: "return verified !== true && verified !== 'true'",
+        replace: 'return verified === false',
+      },
+    ],
+    convictedBy: ['result'],
+    profile: 'unverified-address',
+    seeds: SEEDS,
+  },
+]

@@ -6,7 +6,7 @@ const { readdirSync } = require('node:fs')
 const { join } = require('node:path')
 
 const LONGEST =
-  /\/(?:kernel\/together|scenarios\/(?:simulator|exchange)\.test|e2e\/(?:log-in|repair|faults|health|founding|demo|ceremony|membership)\.test)\.ts$/
+  /\/(?:kernel\/together|scenarios\/(?:simulator|exchange|elections-under-attack)\.test|e2e\/(?:log-in|repair|faults|health|founding|demo|ceremony|membership)\.test)\.ts$/
 
 /** Returns the tests below some folders. */
 const testsIn = (...folders) =>

@@ -2,6 +2,9 @@ import assert from 'node:assert/strict'
 import { existsSync, lstatSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { CHECKERS } from '../../../simulator/checkers/index.ts'
+import { CHECKERS as ELECTION_CHECKERS } from '../../../simulator/elections/checkers/index.ts'
+import { PLANTED_IN_ELECTIONS } from '../../../simulator/elections/planted/index.ts'
+import { TRICKS } from '../../../simulator/elections/tricks/index.ts'
 import { copyWith, edited } from '../../../simulator/planted/copy.ts'
 import { PLANTED } from '../../../simulator/planted/index.ts'
 import { runPlanted, verdictOn } from '../../../simulator/planted/run.ts'
@@ -16,7 +19,7 @@ function after(edits: (typeof PLANTED)[number]['edits'], file: string): string {
 }
 
 describe('the planted bugs', () => {
-  for (const { name, edits } of PLANTED)
+  for (const { name, edits } of [...PLANTED, ...PLANTED_IN_ELECTIONS])
     it(`can be planted in today's sources: ${name}`, () => {
       for (const { file } of edits) {
         assert.ok(
@@ -43,6 +46,18 @@ describe('the planted bugs', () => {
       Object.keys(CHECKERS).filter((checker) => !needed.has(checker)),
       [],
     )
+  })
+})
+
+describe('the planted bugs of elections', () => {
+  it('each have a name of their own, and a trick that there is', () => {
+    assert.equal(new Set(PLANTED_IN_ELECTIONS.map(({ name }) => name)).size, PLANTED_IN_ELECTIONS.length)
+    for (const { name, profile = '' } of PLANTED_IN_ELECTIONS) assert.ok(Object.hasOwn(TRICKS, profile), name)
+  })
+
+  it('name every checker, and no other', () => {
+    const named = new Set(PLANTED_IN_ELECTIONS.flatMap(({ convictedBy }) => convictedBy))
+    assert.deepEqual([...named.add('crash')].sort(), [...Object.keys(ELECTION_CHECKERS), 'crash'].sort())
   })
 })
 

@@ -122,7 +122,7 @@ describe('psephos governance', () => {
         ok: true,
         height: 3,
         protocol: 1,
-        knownTo: 3,
+        knownTo: 4,
         coming: [],
         convicted: [],
         needed: 3,

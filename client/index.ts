@@ -8,6 +8,8 @@ export { type CheckOptions, createRecount, type TallyCheck } from './archive/rec
 export type { Urn } from './archive/urn.ts'
 export { type Client, clientOf, type PreparedBallot } from './client.ts'
 export { type Connection, connect, createClientTransport } from './connect.ts'
+export * from './custody/holders.ts'
+export type * from './custody/types.ts'
 export { logInAddress } from './enrolment/address.ts'
 export { askStanding, readDesk, takeToken } from './enrolment/desks.ts'
 export type * from './enrolment/messages.ts'

@@ -24,9 +24,6 @@ import { holderText } from '../custody/index.ts'
 import { isoTime } from '../time.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 
-export type { Custody, KeyHolder } from '../api.ts'
-export * from '../custody/holders.ts'
-
 /** Names that a sentence lists. Further names are only counted. */
 const NAMED = 8
 

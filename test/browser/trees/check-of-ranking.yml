@@ -26,7 +26,7 @@
       - listitem: Lin Wei
   - definition:
     - button "Change Who shall lead the club?": Change
-  - paragraph: This device encrypts your choices before it sends them. After the vote, rankings, grades and points are published, but nobody can see whose they are.
+  - paragraph: This device encrypts your choices before it sends them. After the vote, the rankings, grades and points of each ballot are published, without names.
   - paragraph:
     - strong: You have not voted yet.
   - button "Cast my ballot"

@@ -21,7 +21,7 @@ import { table, toIntegers } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
 export async function runList(options: NetworkOptions, context: Context): Promise<void> {
-  const { elections, height } = await withNetwork(options, context, async ({ client }) =>
+  const { elections, height, omitted } = await withNetwork(options, context, async ({ client }) =>
     orFail(await client.elections()),
   )
   context.say(
@@ -41,13 +41,17 @@ export async function runList(options: NetworkOptions, context: Context): Promis
       '\nPolls over several electorates (psephos election show POLL has the details):\n',
       table([['poll', 'electorates'], ...polls.map(({ poll, elections }) => [poll, elections.length])]),
     )
-  context.say(`\nThis list is complete, as certified at height ${height}.`)
+  context.say(
+    omitted === 0
+      ? `\nThis list is complete, as certified at height ${height}.`
+      : `\nThis list leaves out ${omitted} older elections that have ended. psephos election show ID shows any of them.`,
+  )
   const views = elections.map(({ uuid, name, phase, roll, ballots, voted }) => {
     const exchangeFor = exchanges.get(uuid)
     const common = { uuid, name, phase, voters: roll?.voters ?? 0, ballots, voted }
     return exchangeFor === undefined ? common : { ...common, exchangeFor }
   })
-  context.end({ ok: true, height, elections: views, polls })
+  context.end({ ok: true, height, elections: views, polls, ...(omitted > 0 && { omitted }) })
 }
 
 export async function runShow(id: string, options: NetworkOptions, context: Context): Promise<void> {

@@ -89,7 +89,7 @@ function defineBackup(trustee: Command): void {
     .explain(`
 One backup is enough for all elections, future ones included. Keep the file and the passphrase in different places:
 anybody who has both has the trustee's keys. Do not use a backup to run the same trustee on two machines. It does not
-contain the record of what was decrypted (trustee/decrypted.json); psephos backup copies the whole home.`)
+contain the records in the folder trustee/ of the home; psephos backup copies the whole home.`)
     .examples('psephos trustee backup --home ./notary --out notary.backup')
     .runs(async () => (await import('./seed.ts')).runBackup)
 }

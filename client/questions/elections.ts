@@ -1,81 +1,36 @@
-/** Reads the certified and complete list of all elections, in pieces because it may be long; and waits for an election. */
-import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
-import {
-  type Ceremony,
-  decodeSummaryProof,
-  type ElectionRecord,
-  type ElectionSummary,
-  verifyListed,
-} from '../../ledger/index.ts'
-import { encodeElectionsRequest } from '../../network/index.ts'
+/** Lists the elections of a network, and waits for an election. */
+import { toHex } from '../../base/index.ts'
+import type { Ceremony, ElectionRecord, ElectionSummary } from '../../ledger/index.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import type { SignedHead } from '../light/block.ts'
-import {
-  ANSWER_BYTES_MAX,
-  ELECTIONS_MAX,
-  ELECTIONS_PIECE_MIN,
-  POLL_INTERVAL_MAX_MS,
-  POLL_INTERVAL_MS,
-} from '../limits.ts'
-import { askNewest, checkProof, type Proved, type Reader, readElection } from '../reads.ts'
+import { POLL_INTERVAL_MAX_MS, POLL_INTERVAL_MS } from '../limits.ts'
+import { type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
+import { readList } from './list.ts'
 
-/** Some consecutive elections of the list, and the length of the whole list. */
-interface Piece {
+export interface ElectionList extends ReadAt {
+  /** In the order in which they were drafted. */
   readonly elections: readonly ElectionSummary[]
-  readonly length: number
+  /** The key of each one's administrator, in hexadecimal. */
+  readonly administrators: readonly string[]
+  /** Number of elections of the network. */
+  readonly total: number
+  /** Number of ended elections that are left out because the list is very long. If it is 0, the list is certified to be complete. */
+  readonly omitted: number
 }
 
-/** Lists all elections of the network, certified to be complete. Height and time are those of the last piece. */
-export async function listElections(
-  reader: Reader,
-): Promise<ReadAt & { readonly elections: readonly ElectionSummary[] }> {
-  const elections: ElectionSummary[] = []
-  for (;;) {
-    const { head, value } = await readPiece(reader, elections.length)
-    elections.push(...value.elections)
-    if (elections.length >= value.length)
-      return { elections, height: head.header.height, time: head.header.time }
-    if (elections.length >= ELECTIONS_MAX)
-      throw new PsephosError('refused', `the network has ${value.length} elections, more than a list holds`)
+/** Lists the elections of the network, from a place in the list on. Height and time are those of the last piece. */
+export async function listElections(reader: Reader, from = 0): Promise<ElectionList> {
+  const { head, value } = await readList(reader, from)
+  const { entries, length: total } = value
+  return {
+    elections: entries.map(({ election }) => election),
+    administrators: entries.map(({ administrator }) => toHex(administrator)),
+    total,
+    omitted: total - from - entries.length,
+    height: head.header.height,
+    time: head.header.time,
   }
-}
-
-function readPiece(reader: Reader, from: number): Promise<Proved<Piece>> {
-  return askNewest(reader, {
-    protocol: 'elections',
-    request: encodeElectionsRequest({ from }),
-    chunksMax: ELECTIONS_MAX,
-    bytesMax: ANSWER_BYTES_MAX,
-    // The first proof comes with the head that certifies all of them.
-    check: ([first, ...others], peer) =>
-      checkProof(reader, first, peer, {
-        decode: (proof) => ok([proof, ...others]),
-        verify: (head, proofs) => verifyPiece(head, from, proofs),
-      }),
-  })
-}
-
-/** Verifies consecutive proofs. Refuses a peer that sends only a few elections at a time, because that delays the client. */
-function verifyPiece(
-  { header }: SignedHead,
-  from: number,
-  proofs: readonly Uint8Array[],
-): Result<Piece, Refusal> {
-  const elections: ElectionSummary[] = []
-  let length = 0
-  for (const bytes of proofs) {
-    const proof = decodeSummaryProof(bytes)
-    if (!proof.ok) return proof
-    const listed = verifyListed(header.stateRoot, from + elections.length, proof.value)
-    if (!listed.ok) return listed
-    length = listed.value.length
-    if (listed.value.election !== undefined) elections.push(listed.value.election)
-  }
-  return from + elections.length === length || elections.length >= ELECTIONS_PIECE_MIN
-    ? ok({ elections, length })
-    : refuse('bad-proof', `lists ${elections.length} elections and leaves out the rest of ${length}`)
 }
 
 /** Waits until an election fulfils the condition, even if it does not exist yet or no peer answers. A fork and an abandoned election end the wait. */

@@ -4,7 +4,7 @@
  */
 import { RecentMap } from '../../base/index.ts'
 import { type BlockId, maxFaulty } from '../../consensus/index.ts'
-import { electionCeremony, elections, type State, type WholeBlock } from '../../ledger/index.ts'
+import { electionCeremony, liveElections, type State, type WholeBlock } from '../../ledger/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import { type Clock, sleep } from '../clock.ts'
 import {
@@ -68,7 +68,7 @@ export function maxDelayMs(round: number): number {
 /** Whether block time alone changes an election after `from` and up to `to`: its opening, its closing, or a deadline of its key ceremony. */
 export function isDueWithin(state: State, from: number, to: number): boolean {
   const isWithin = (time: number): boolean => from < time && time <= to
-  return elections(state).some(({ phase, draft }) => {
+  return liveElections(state).some(({ phase, draft }) => {
     if (phase === 'open') return isWithin(draft.closesAt)
     if (phase !== 'draft' && phase !== 'frozen') return false
     const deadline = phase === 'draft' ? electionCeremony(state, draft.uuid)?.deadline : undefined

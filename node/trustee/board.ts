@@ -7,8 +7,8 @@ import {
   type ElectionRecord,
   electionCeremony,
   electionRecord,
-  elections,
   isLastCounting,
+  liveElections,
   rowsToShuffle,
   type TicketBatch,
   type Transaction,
@@ -61,7 +61,7 @@ export function createChainBoard({
     elections: async () => {
       const state = chain.state()
       const phases = areVerified() ? ['draft', 'decrypting'] : ['draft']
-      return elections(state).flatMap((record) => {
+      return liveElections(state).flatMap((record) => {
         const ceremony = phases.includes(record.phase) && electionCeremony(state, record.draft.uuid)
         return ceremony ? [{ record, ceremony }] : []
       })
@@ -69,7 +69,7 @@ export function createChainBoard({
     batches: async () => {
       const state = chain.state()
       if (!areVerified()) return []
-      return elections(state).flatMap((election) =>
+      return liveElections(state).flatMap((election) =>
         (election.tickets?.open ?? []).flatMap((batch) => {
           const uuid = exchangeUuid(election.draft.uuid, batch.exchange)
           const [record, ceremony] = [electionRecord(state, uuid), electionCeremony(state, uuid)]

@@ -3,10 +3,17 @@
  * certified. So peers can delay the trustee but not mislead it. It recounts the tally itself (`recount.ts`, T22).
  *
  * Lists of elections may come from a peer that is behind. So the trustee reads its own elections in every pass, whatever the lists contain, until it is
- * certified that they are over.
+ * certified that they are over. Of a long list it reads only the end in most passes. Administrators take turns, so the many drafts of one do not hide those
+ * of another.
  */
-import { assert, equalBytes, RecentMap } from '../../base/index.ts'
-import { type CertifiedElection, type Client, type ClientError, fateOf } from '../../client/index.ts'
+import { assert, equalBytes, RecentMap, toHex } from '../../base/index.ts'
+import {
+  type CertifiedElection,
+  type Client,
+  type ClientError,
+  ELECTIONS_PIECE_MIN,
+  fateOf,
+} from '../../client/index.ts'
 import { exchangeUuid } from '../../election/any/index.ts'
 import { allTrustees, decodeTransaction, type ElectionRecord, isLastCounting } from '../../ledger/index.ts'
 import type { Clock } from '../../node/clock.ts'
@@ -17,8 +24,10 @@ import {
   MAX_OWN_READS,
   MAX_SETTLED_ELECTIONS,
   MAX_TRANSACTION_QUESTIONS,
+  WHOLE_LIST_PASSES,
 } from '../../node/limits.ts'
 import type { OpenBatch, TrusteeBoard } from '../../node/trustee/board.ts'
+import { byTurns } from '../../node/trustee/turns.ts'
 
 interface Dependencies {
   readonly client: Pick<Client, 'elections' | 'election' | 'transaction' | 'submit'>
@@ -38,6 +47,9 @@ export function createClientBoard(
   /** Whether these elections got their roll from an exchange. Then registrars can strike off tickets at any time until the closing. */
   const hasExchange = new Map<string, boolean>()
   const settled = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
+  /** The administrators of the listed live elections that were not read yet. */
+  const unread = new Map<string, string>()
+  const list = listInPasses(client)
   const takeOwn = inTurn(MAX_OWN_READS)
   const takeNew = inTurn(MAX_NEW_READS)
   let areThere = true
@@ -58,6 +70,7 @@ export function createClientBoard(
 
   const keep = (read: CertifiedElection): void => {
     const { draft, phase } = read.record
+    unread.delete(draft.uuid)
     const isOurs = allTrustees(draft).some((trustee) => equalBytes(trustee.publicKey, publicKey))
     if (!isOurs || isOver(phase)) {
       own.delete(draft.uuid)
@@ -67,11 +80,13 @@ export function createClientBoard(
 
   /** Reads the elections that may have changed. Returns false if no peer answers. */
   const look = async (): Promise<boolean> => {
-    const listed = await client.elections()
+    const listed = await list()
     if (!listed.ok) return !isAlone(listed.error)
-    const uuids = (isWanted: (phase: string) => boolean): readonly string[] =>
-      listed.value.elections.filter(({ phase }) => isWanted(phase)).map(({ uuid }) => uuid)
-    const wanted = new Set(uuids(mayHaveDuty))
+    const { elections, administrators = [] } = listed.value
+    for (const [i, { uuid, phase }] of elections.entries())
+      if (isOver(phase)) unread.delete(uuid)
+      else if (!own.has(uuid) && !settled.has(uuid)) unread.set(uuid, administrators[i] ?? '')
+    const wanted = new Set(elections.filter(({ phase }) => mayHaveDuty(phase)).map(({ uuid }) => uuid))
     const known = [...own.values()].filter(
       ({ record: { phase, draft } }) =>
         mayHaveDuty(phase) ||
@@ -79,8 +94,8 @@ export function createClientBoard(
         clock.now() >= draft.closesAt ||
         hasExchange.get(draft.uuid) === true,
     )
-    const others = uuids((phase) => !isOver(phase)).filter((uuid) => !own.has(uuid) && !settled.has(uuid))
-    for (const uuid of [...takeOwn(known.map(({ record }) => record.draft.uuid)), ...takeNew(others)]) {
+    const owners = new Map(known.map(({ record }) => [record.draft.uuid, toHex(record.administrator)]))
+    for (const uuid of [...takeOwn(owners), ...takeNew(unread)]) {
       const read = await client.election(uuid)
       if (read.ok) keep(read.value)
       else if (isAlone(read.error)) return false
@@ -182,13 +197,31 @@ function mayHaveDuty(phase: string): boolean {
   return phase === 'draft' || phase === 'decrypting'
 }
 
-/** Returns at most `most` items of a list for each call, and all items in turn. */
-function inTurn(most: number): (uuids: readonly string[]) => readonly string[] {
-  let next = 0
-  return (uuids) => {
-    if (uuids.length <= most) return uuids
-    const first = next % uuids.length
-    next = first + most
-    return [...uuids.slice(first), ...uuids.slice(0, first)].slice(0, most)
+/** Lists the elections for each pass. Of a long list, most passes read only the elections that are new. */
+function listInPasses(client: Pick<Client, 'elections'>): () => ReturnType<Client['elections']> {
+  let [total, passes] = [0, 0]
+  return async () => {
+    const isWhole = total <= ELECTIONS_PIECE_MIN || passes >= WHOLE_LIST_PASSES
+    // A peer refuses a place after the last election, so the last one is read again.
+    const listed = await client.elections(isWhole ? 0 : total - 1)
+    passes = isWhole && listed.ok ? 0 : passes + 1
+    if (listed.ok) total = listed.value.total
+    return listed
+  }
+}
+
+/** Returns at most `most` elections for each call. Their administrators take turns, and so do the elections of each. */
+function inTurn(most: number): (administrators: ReadonlyMap<string, string>) => readonly string[] {
+  const takenAt = new Map<string, number>()
+  let call = 0
+  return (administrators) => {
+    for (const uuid of takenAt.keys()) if (!administrators.has(uuid)) takenAt.delete(uuid)
+    const longestWaiting = [...administrators.keys()].sort(
+      (a, b) => (takenAt.get(a) ?? 0) - (takenAt.get(b) ?? 0),
+    )
+    const taken = byTurns(longestWaiting, (uuid) => administrators.get(uuid)!).slice(0, most)
+    call++
+    for (const uuid of taken) takenAt.set(uuid, call)
+    return taken
   }
 }

@@ -4,7 +4,7 @@
  * version, write the vectors again with `PSEPHOS_WRITE_VECTORS=1 npx mocha test/vectors/trustee-secrets.test.ts` and read the diff.
  */
 import { strict as assert } from 'node:assert'
-import { hkdfSync } from 'node:crypto'
+import { createHash, hkdfSync } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { toHex } from '../../base/index.ts'
 import {
@@ -14,6 +14,8 @@ import {
   trusteePublicKey,
   trusteeSigningKey,
 } from '../../node/keys/trustee-secrets.ts'
+import { draftHash } from '../../node/trustee/views.ts'
+import { aDraft } from '../support/ledger-builders.ts'
 import { privateKeyOf } from '../support/parties.ts'
 
 const FILE = new URL('./node/trustee-secrets.json', import.meta.url)
@@ -77,6 +79,27 @@ describe("a trustee's secrets", () => {
   it('follow from its seed by HKDF (RFC 5869), as another library has it', () => {
     const { 'public key': _, ...others } = computed()
     assert.deepEqual(others, again())
+  })
+
+  it('T24 cover the draft, the members and their keys, by HKDF as another library has it', () => {
+    const place = { draftHash: privateKeyOf('a draft'), members: [1, 3] }
+    const memberKeys = [new Uint8Array(64).fill(1), new Uint8Array(64).fill(2)]
+    const bound = `2|${toHex(place.draftHash)}|1,3`
+    const keys = createHash('sha256').update(Buffer.concat(memberKeys)).digest('hex')
+    assert.equal(mandatoryPrivateKey(SEED, place, 7), scalar(`psephos/trustee/single/${bound}|7`))
+    assert.equal(ceremonySeed(SEED, place, 7), lowDigits(derive(`psephos/trustee/ceremony/${bound}|7`, 64)))
+    assert.deepEqual(
+      ceremonyPolynomial(SEED, { ...place, memberKeys }, 7, 2),
+      [0, 1].map((k) => scalar(`psephos/trustee/polynomial/${bound}|${keys}|7|${k}`)),
+    )
+  })
+
+  it('T23 rest on a hash of the draft that later releases must keep, or trustees lose their keys', () => {
+    const record = { draft: aDraft(), administrator: privateKeyOf('an administrator') }
+    assert.equal(
+      toHex(draftHash(PLACE.networkId, record)),
+      'ad343d2ee912e86781238b28742879155b7a5037ccdab3e6c957cd374ea9ca64',
+    )
   })
 
   it('have nothing in common between networks, elections, attempts and coefficients', () => {

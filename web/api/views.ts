@@ -29,16 +29,19 @@ interface Certificate {
 export function electionsView(
   read: Read<{
     readonly elections: readonly ElectionSummary[]
+    readonly omitted?: number
     readonly height: number
     readonly time: number
   }>,
 ): object {
-  const { elections, height, time } = read.value
+  const { elections, omitted = 0, height, time } = read.value
   return {
     elections: summaryViews(elections),
     height,
     time: isoTime(time),
-    certificates: listCertificates(read, elections.length),
+    // A list that leaves out elections has no certificate. Each election has one at its own address.
+    certificates: omitted > 0 ? [] : listCertificates(read, elections.length),
+    ...(omitted > 0 && { omitted }),
   }
 }
 

@@ -103,12 +103,22 @@ describe('psephos restore', () => {
       const home = join(town, 'node-1')
       const one = { network: 'aa', election: 'xVDErXArD7asnG', trustee: 'bb', kind: 'tally' } as const
       await openDecryptions(home).record({ ...one, hash: 'cc', voters: 7, at: '2026-01-01T00:00:00.000Z' })
+      const answers = {
+        network: 'aa',
+        election: one.election,
+        trustee: 'bb',
+        draft: 'dd',
+        attempt: 1,
+        steps: { share: 'ee' },
+      }
+      await openDecryptions(home).recordAnswers(255, answers)
       assert.equal((await runCommand(['backup', '--home', home, '--out', copy])).exitCode, 0)
       const before = Date.now()
       const run = await runCommand(['restore', copy, '--home', restored])
       assert.equal(run.exitCode, 0, run.stderr)
       const decryptions = openDecryptions(restored)
       assert.equal((await decryptions.recorded(one))?.hash, 'cc')
+      assert.deepEqual(await decryptions.answers(255, one), answers)
       assert.ok(((await decryptions.restoredAt()) ?? 0) >= before)
       assert.equal(await openDecryptions(home).restoredAt(), undefined)
     }))

@@ -1,0 +1,160 @@
+/**
+ * Reads the list of elections in pieces. A list of up to `WHOLE_LIST_MAX` elections is read whole, and is certified to be
+ * complete. Of a longer one the client keeps the live elections and the newest ones.
+ *
+ * No proof says that an answer has all live elections, so the client joins the answers of two peers. Peers of earlier
+ * releases refuse that question. Then the client reads the whole list once, and later only the pieces that it needs.
+ */
+import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { decodeSummaryProof, type ElectionSummary, LIVE_FROM, verifyListed } from '../../ledger/index.ts'
+import { encodeElectionsRequest } from '../../network/index.ts'
+import type { SignedHead } from '../light/block.ts'
+import {
+  ANSWER_BYTES_MAX,
+  ELECTIONS_MAX,
+  ELECTIONS_PIECE_MIN,
+  READ_PEERS,
+  WHOLE_LIST_MAX,
+} from '../limits.ts'
+import type { Peers, Question } from '../peers.ts'
+import { askNewest, checkProof, credible, type Proved, type Reader } from '../reads.ts'
+
+interface Entry {
+  readonly place: number
+  readonly election: ElectionSummary
+  readonly administrator: Uint8Array
+}
+
+/** Some elections of the list in its order, and the length of the whole list. */
+interface Piece {
+  readonly entries: readonly Entry[]
+  readonly length: number
+}
+
+/** What a connection has learned about a long list. */
+interface LongList {
+  length: number
+  /** All elections before this place have ended, except those at the places in `live`. */
+  scanned: number
+  live: readonly number[]
+}
+
+const longLists = new WeakMap<Peers, LongList>()
+
+/** Reads the list from a place on. The head is that of the last piece. */
+export async function readList(reader: Reader, from: number): Promise<Proved<Piece>> {
+  const long = longLists.get(reader.peers) ?? { length: 0, scanned: 0, live: [] }
+  if (long.length - from <= WHOLE_LIST_MAX) {
+    const whole = await readToEnd(reader, from)
+    if (isAtEnd(whole.value)) return whole
+    long.length = whole.value.length
+    longLists.set(reader.peers, long)
+  }
+  const live = (await askForLive(reader, long)) ?? (await scanForLive(reader, long))
+  const newest = await readToEnd(reader, long.length - ELECTIONS_PIECE_MIN)
+  const { entries, length } = newest.value
+  const older = live.filter(({ place }) => place >= from && place < entries[0]!.place)
+  return { head: newest.head, value: { entries: [...older, ...entries], length } }
+}
+
+/** Reads consecutive pieces. Stops early if the rest of the list is too long. */
+async function readToEnd(reader: Reader, from: number): Promise<Proved<Piece>> {
+  const entries: Entry[] = []
+  for (;;) {
+    const { head, value } = await askNewest(reader, pieceQuestion(reader, from + entries.length))
+    entries.push(...value.entries)
+    if (isAtEnd(value) || value.length - from > WHOLE_LIST_MAX)
+      return { head, value: { entries, length: value.length } }
+  }
+}
+
+/** The live elections that peers name. Undefined if peers refuse the question, so that too few answer it. */
+async function askForLive(reader: Reader, long: LongList): Promise<readonly Entry[] | undefined> {
+  const found = new Map<number, Entry>()
+  for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
+    let reached = 0
+    const question = { ...pieceQuestion(reader, LIVE_FROM + from), onAsk: () => void reached++ }
+    const answered = await reader.peers.ask(question, READ_PEERS)
+    if (answered.answers.length < Math.min(READ_PEERS, reached)) return undefined
+    const oldestFirst = credible(reader, answered).sort((a, b) => a.head.header.height - b.head.header.height)
+    from = Number.POSITIVE_INFINITY
+    for (const { value } of oldestFirst) {
+      for (const entry of value.entries) found.set(entry.place, entry)
+      if (!isAtEnd(value)) from = Math.min(from, endOf(value))
+      long.length = Math.max(long.length, value.length)
+    }
+  }
+  return [...found.values()].filter(isLive).sort((a, b) => a.place - b.place)
+}
+
+/** Finds the live elections in certified pieces. It skips the elections that are known to have ended. */
+async function scanForLive(reader: Reader, long: LongList): Promise<readonly Entry[]> {
+  const live: Entry[] = []
+  for (let next = 0; ; ) {
+    const from = long.live.find((place) => place >= next) ?? Math.max(next, long.scanned - 1)
+    const { value } = await askNewest(reader, pieceQuestion(reader, from))
+    live.push(...value.entries.filter(isLive))
+    next = endOf(value)
+    long.live = [...live.map(({ place }) => place), ...long.live.filter((place) => place >= next)]
+    long.scanned = Math.max(long.scanned, next)
+    long.length = Math.max(long.length, value.length)
+    if (isAtEnd(value)) return live
+  }
+}
+
+function pieceQuestion(reader: Reader, from: number): Question<Proved<Piece>> {
+  return {
+    protocol: 'elections',
+    request: encodeElectionsRequest({ from }),
+    chunksMax: ELECTIONS_MAX,
+    bytesMax: ANSWER_BYTES_MAX,
+    // The first proof comes with the head that certifies all of them.
+    check: ([first, ...others], peer) =>
+      checkProof(reader, first, peer, {
+        decode: (proof) => ok([proof, ...others]),
+        verify: (head, proofs) => verifyPiece(head, from, proofs),
+      }),
+  }
+}
+
+/** Verifies the proofs of an answer. Refuses a peer that sends only a few elections at a time, because that delays the client. */
+function verifyPiece(
+  { header }: SignedHead,
+  from: number,
+  proofs: readonly Uint8Array[],
+): Result<Piece, Refusal> {
+  const entries: Entry[] = []
+  const isOfLive = from >= LIVE_FROM
+  let [next, length] = [isOfLive ? from - LIVE_FROM : from, 0]
+  for (const bytes of proofs) {
+    const proof = decodeSummaryProof(bytes)
+    if (!proof.ok) return proof
+    const place = isOfLive ? Math.max(next, proof.value.outline?.index ?? 0) : next
+    const listed = verifyListed(header.stateRoot, place, proof.value)
+    if (!listed.ok) return listed
+    const { election, administrator } = listed.value
+    length = listed.value.length
+    if (election === undefined || administrator === undefined) continue
+    const entry = { place, election, administrator }
+    if (isOfLive && !isLive(entry) && place < length - 1)
+      return refuse('bad-proof', `lists the ended election ${election.uuid} among the live ones`)
+    entries.push(entry)
+    next = place + 1
+  }
+  return next === length || entries.length >= ELECTIONS_PIECE_MIN
+    ? ok({ entries, length })
+    : refuse('bad-proof', `lists ${entries.length} elections and leaves out the rest of ${length}`)
+}
+
+/** The place after the last election of a piece. */
+function endOf({ entries }: Piece): number {
+  return (entries.at(-1)?.place ?? -1) + 1
+}
+
+function isAtEnd(piece: Piece): boolean {
+  return endOf(piece) >= piece.length
+}
+
+function isLive({ election: { phase } }: Entry): boolean {
+  return phase !== 'tallied' && phase !== 'abandoned'
+}

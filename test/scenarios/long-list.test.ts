@@ -1,0 +1,138 @@
+import { strict as assert } from 'node:assert'
+import { unwrap } from '../../base/index.ts'
+import type { Client } from '../../client/index.ts'
+import { base58Digits } from '../../election/index.ts'
+import type { ElectionDraft } from '../../ledger/index.ts'
+import { NetworkError } from '../../network/index.ts'
+import { createClientBoard } from '../../office/trustee/client-board.ts'
+import { type Lies, startPeer, viewOf } from '../support/certified-peers.ts'
+import { createClient } from '../support/client.ts'
+import {
+  aChain,
+  aDraft,
+  aGenesis,
+  anOpenElection,
+  closeElection,
+  extend,
+  GENESIS_TIME,
+  keyOf,
+  seededRandom,
+  signed,
+  type TestChain,
+} from '../support/ledger-builders.ts'
+import { createMemoryHub } from '../support/memory-hub.ts'
+
+/** A place from here on asks for the live elections. */
+const LIVE = 2 ** 32
+const ENDED = 12_400
+
+/** A peer of an earlier release. */
+const EARLIER: Lies = {
+  elections: (answer, from) => {
+    if (from >= LIVE) throw new NetworkError('refused', `there are fewer than ${from + 1} elections`)
+    return answer
+  },
+}
+const HIDING: Lies = {
+  elections: (answer, from) => (from >= LIVE ? { ...answer, proofs: answer.proofs.slice(-1) } : answer),
+}
+
+function addDrafts(
+  chain: TestChain,
+  first: number,
+  count: number,
+  changes: Partial<ElectionDraft>,
+  by = 1,
+): void {
+  const name = `administrator ${by}`
+  const drafts = Array.from({ length: count }, (_, i) => {
+    const draft = aDraft({ uuid: base58Digits(BigInt(first + i), 14), ...changes })
+    return signed(chain.networkId, { kind: 'draft', draft, administrator: keyOf(name) }, name)
+  })
+  extend(chain, drafts, undefined, () => true)
+}
+
+/** A client, and the places from which it has asked its first peer for the list. */
+async function aClient(
+  chain: TestChain,
+  lies: readonly Lies[],
+): Promise<{ client: Client; asked: number[] }> {
+  const [hub, view, asked] = [createMemoryHub(), viewOf(chain), [] as number[]]
+  const peers: string[] = []
+  for (const [i, lie] of lies.entries()) {
+    const elections: Lies['elections'] = (answer, from) => {
+      if (i === 0) asked.push(from)
+      return lie.elections?.(answer, from) ?? answer
+    }
+    peers.push((await startPeer(hub.transport(`peer ${i}`), () => view, { elections })).address)
+  }
+  const transport = hub.transport('client')
+  await transport.start()
+  const clock = { now: () => chain.state.head.time, sleep: async () => {} }
+  const client = createClient(
+    { trust: chain, peers },
+    { transport, random: seededRandom('client'), ...clock },
+  )
+  return { client, asked }
+}
+
+function aBoard(chain: TestChain, client: Client): ReturnType<typeof createClientBoard> {
+  return createClientBoard(keyOf('validator 1'), {
+    client,
+    clock: { now: () => chain.state.head.time },
+    checkTally: () => assert.fail('no tally is checked here'),
+    onPeers: (_, reason) => assert.fail(reason),
+  })
+}
+
+describe('a list with more ended elections than a client reads', function () {
+  this.timeout(600_000)
+  let chain: TestChain
+  let uuid: string
+
+  before(() => {
+    chain = aChain(aGenesis({ protocolVersion: 3 }))
+    uuid = anOpenElection(chain, { draft: { closesAt: GENESIS_TIME + 100_000 } })
+    for (let first = 0; first < ENDED; first += 775) {
+      const { time } = chain.state.head
+      addDrafts(chain, first, 775, { opensAt: time + 101, closesAt: time + 102 })
+    }
+    closeElection(chain, uuid)
+  })
+
+  it('does not keep a trustee from its election, although one peer hides it, and is not read again in each pass', async () => {
+    const { client, asked } = await aClient(chain, [HIDING, {}])
+    const board = aBoard(chain, client)
+    for (let pass = 0; pass < 2; pass++) {
+      asked.length = 0
+      assert.deepEqual(
+        (await board.elections()).map(({ record }) => record.draft.uuid),
+        [uuid],
+      )
+    }
+    assert.deepEqual(asked, [ENDED])
+  })
+
+  it('has the live elections if the only honest peer is of an earlier release, which is read whole only once', async () => {
+    const { client, asked } = await aClient(chain, [EARLIER, HIDING])
+    const { elections, omitted } = unwrap(await client.elections())
+    assert.equal(elections[0]?.uuid, uuid)
+    assert.equal(elections.length + omitted, ENDED + 1)
+    assert.ok(asked.includes(4096))
+    asked.length = 0
+    assert.deepEqual(unwrap(await client.elections()).elections, elections)
+    assert.ok(!asked.includes(4096))
+  })
+})
+
+describe('the many drafts of one administrator', () => {
+  it('do not keep a trustee without a validator from the draft of another', async () => {
+    const genesis = aGenesis({ protocolVersion: 3 })
+    const second = { name: 'administrator 2', publicKey: keyOf('administrator 2') }
+    const chain = aChain({ ...genesis, administrators: [genesis.administrators[0]!, second] })
+    addDrafts(chain, 0, 100, {})
+    addDrafts(chain, 100, 1, { name: 'wanted' }, 2)
+    const board = aBoard(chain, (await aClient(chain, [{}])).client)
+    assert.ok((await board.elections()).some(({ record }) => record.draft.name === 'wanted'))
+  })
+})

@@ -1,0 +1,69 @@
+/** The parts of a ceremony as 105071f and 30508cf made them, with secrets that cover only network, uuid and attempt. */
+import {
+  ceremonyKeys,
+  coefficientBytes,
+  coefficientPoints,
+  createCertificate,
+  createPublicPolynomial,
+  createShare,
+  createTrusteeKey,
+  encodePublicPolynomial,
+  encodeTrusteeCertificate,
+  encodeTrusteeKey,
+  polynomialAt,
+} from '../../../election/index.ts'
+import {
+  certificateOf,
+  commitmentTo,
+  contextOf,
+  memberNumber,
+  signTransaction,
+  type Transaction,
+  type Unsigned,
+} from '../../../ledger/index.ts'
+import {
+  ceremonyPolynomial,
+  ceremonySeed,
+  mandatoryPrivateKey,
+  trusteeSigningKey,
+} from '../../../node/keys/trustee-secrets.ts'
+import { dutyOf } from '../../../node/trustee/duty.ts'
+import type { NodeChain } from '../node-chain.ts'
+import { seededRandom } from '../parties.ts'
+import { seedOf, trusteeNamed } from './material.ts'
+import { standingOn } from './on-chain.ts'
+
+/** Returns a trustee's part in one of the first three steps. Empty if it has no duty. */
+export function earlierPart(on: NodeChain, uuid: string, name: string): readonly Transaction[] {
+  const { networkId } = on
+  const { record, ceremony } = standingOn(on, uuid)
+  const { attempt } = ceremony
+  const [seed, random, at] = [seedOf(name), seededRandom(name), { networkId, uuid }]
+  const step = { uuid, trustee: trusteeNamed(name).publicKey, attempt }
+  const duty = dutyOf({ record, ceremony }, step.trustee)
+  if (duty === undefined) return []
+  const sign = (body: Unsigned<Transaction>) => [signTransaction(networkId, body, trusteeSigningKey(seed))]
+  const context = contextOf(record.draft, ceremony)
+  const index = (memberNumber(ceremony, duty.place) ?? -1) + 1
+  const keys = ceremonyKeys(ceremonySeed(seed, at, attempt))
+  const secret =
+    index === 0
+      ? [mandatoryPrivateKey(seed, at, attempt)]
+      : ceremonyPolynomial(seed, at, attempt, context.threshold)
+  if (duty.kind === 'certificate') {
+    const certificate = encodeTrusteeCertificate(createCertificate(context, index, keys, random))
+    return sign({ kind: 'ceremonyCertificate', ...step, certificate })
+  }
+  if (duty.kind === 'commitment') {
+    const commitment = commitmentTo({ networkId, ...step }, coefficientBytes(coefficientPoints(secret)))
+    return sign({ kind: 'ceremonyCommitment', ...step, commitment })
+  }
+  if (duty.kind === 'key')
+    return sign({ kind: 'trusteeKey', ...step, key: encodeTrusteeKey(createTrusteeKey(secret[0]!, random)) })
+  const certificates = ceremony.members.map(certificateOf)
+  const polynomial = createPublicPolynomial({ context, certificates, index }, keys, secret, random)
+  const shares = certificates.map(({ encryption }, i) =>
+    createShare(keys, encryption, polynomialAt(secret, i + 1), random),
+  )
+  return sign({ kind: 'ceremonyDealing', ...step, polynomial: encodePublicPolynomial(polynomial), shares })
+}

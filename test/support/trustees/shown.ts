@@ -1,0 +1,47 @@
+/** Shows a trustee without a validator whatever a quorum likes to certify. */
+import { toHex, unwrap } from '../../../base/index.ts'
+import type { ElectionWithCeremony } from '../../../client/index.ts'
+import { decodeTransaction, type Transaction, transactionId } from '../../../ledger/index.ts'
+import type { TrusteeBoard } from '../../../node/trustee/board.ts'
+import type { NodeChain } from '../node-chain.ts'
+import { startTrusteeOn, type TrusteeChanges } from './on-chain.ts'
+
+export interface Showing extends TrusteeChanges {
+  /** Transactions that peers send besides those of the chain. */
+  readonly transactions?: readonly Transaction[]
+  readonly board?: Partial<TrusteeBoard>
+}
+
+/** Starts a trustee, shows it these elections one after the other, and returns what it has submitted. */
+export async function answersTo(
+  on: NodeChain,
+  name: string,
+  views: readonly ElectionWithCeremony[],
+  { transactions = [], board: changes, ...others }: Showing = {},
+): Promise<readonly Transaction[]> {
+  const sent: Transaction[] = []
+  let shown: readonly ElectionWithCeremony[] = []
+  const trustee = startTrusteeOn(on, name, {
+    ...others,
+    adversary: ({ board }) => ({
+      elections: async () => shown,
+      batches: async () => [],
+      checkTally: board.checkTally,
+      transaction: async (id) =>
+        transactions.find((one) => toHex(transactionId(one)) === toHex(id)) ?? (await board.transaction(id)),
+      isWaiting: () => false,
+      submit: async (bytes) => {
+        sent.push(unwrap(decodeTransaction(bytes)))
+        return { code: 'accepted', detail: '' }
+      },
+      ...changes,
+    }),
+  })
+  for (const view of views) {
+    shown = [view]
+    trustee.look()
+    await on.clock.settle()
+  }
+  await trustee.stop()
+  return sent
+}

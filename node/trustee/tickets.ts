@@ -79,7 +79,7 @@ export class TicketOpener {
   }
 
   /** Undefined if the batch does not need this trustee now. */
-  dutyOf({ election, batch, exchange }: OpenBatch): TicketDuty | undefined {
+  dutyOf({ election, batch, exchange, isCounting }: OpenBatch): TicketDuty | undefined {
     const { record, ceremony } = exchange
     const place = trusteePlace(record.draft, this.#publicKey)
     const owner = place === undefined ? undefined : ownerOf(record.draft, ceremony, place)
@@ -88,7 +88,7 @@ export class TicketOpener {
     const { networkId } = this.#actor
     const key = hashOf(
       [draftHash(networkId, election), stepView(networkId, 'decryption', exchange), record.electionHash],
-      [batch.number, step, batch.tickets, batch.ballots, batch.lists, batch.ciphertexts],
+      [isCounting, batch.number, step, batch.tickets, batch.ballots, batch.lists, batch.ciphertexts],
       batch.shuffles.map(({ transaction }) => transaction),
       batch.decryptions.map((one) => [one.owner, one.factors]),
     )

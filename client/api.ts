@@ -325,7 +325,7 @@ export interface Voter extends LogInVoter {
   readonly network: string
   /** The light client that certifies all answers. */
   readonly light: LightClient
-  /** Lists all elections of the network. The list is certified to be complete. */
+  /** Lists all elections of the network, certified to be complete. Above 12,288, only the live and the newest ones. */
   elections(): Promise<readonly ListedElection[]>
   /** Reads an election as certified by a quorum. Asks two peers and returns the newer answer. */
   election(uuid: string): Promise<Election>

@@ -6,7 +6,7 @@ import { PsephosError } from '../error.ts'
 import { POLL_INTERVAL_MAX_MS, POLL_INTERVAL_MS } from '../limits.ts'
 import { type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
-import { readList } from './list.ts'
+import { askForList } from './list.ts'
 
 export interface ElectionList extends ReadAt {
   /** In the order in which they were drafted. */
@@ -21,7 +21,7 @@ export interface ElectionList extends ReadAt {
 
 /** Lists the elections of the network, from a place in the list on. Height and time are those of the last piece. */
 export async function listElections(reader: Reader, from = 0): Promise<ElectionList> {
-  const { head, value } = await readList(reader, from)
+  const { head, value } = await askForList(reader, from)
   const { entries, length: total } = value
   return {
     elections: entries.map(({ election }) => election),

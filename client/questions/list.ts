@@ -42,7 +42,7 @@ interface LongList {
 const longLists = new WeakMap<Peers, LongList>()
 
 /** Reads the list from a place on. The head is that of the last piece. */
-export async function readList(reader: Reader, from: number): Promise<Proved<Piece>> {
+export async function askForList(reader: Reader, from: number): Promise<Proved<Piece>> {
   const long = longLists.get(reader.peers) ?? { length: 0, scanned: 0, live: [] }
   if (long.length - from <= WHOLE_LIST_MAX) {
     const whole = await readToEnd(reader, from)

@@ -1,10 +1,11 @@
 /** `psephos election list`, `show` and `result`: what a quorum certified about elections, and about polls over several electorates. */
-import { recordFigures } from '../../client/index.ts'
+import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../client/index.ts'
 import { exchangeIn, exchangesAmong } from '../../election/any/index.ts'
 import { addCounts } from '../../election/index.ts'
 import { agreedTotals, type ElectionRecord } from '../../ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { custodyText } from '../../office/records/custody.ts'
 import { electionJson, electionText, turnout, whyNoResult } from '../../office/records/election-text.ts'
 import { paperText, paperView } from '../../office/records/paper-text.ts'
 import {
@@ -59,7 +60,7 @@ export async function runShow(id: string, options: NetworkOptions, context: Cont
     const poll = await pollOf(client, id)
     const read = poll === undefined ? orFail(await client.election(id)) : undefined
     const genesis = orFail(await client.genesis())
-    if (poll !== undefined) context.say(pollText(poll))
+    if (poll !== undefined) context.say(pollText(poll), '', ...pollCustody(poll, genesis))
     const exchanges = read && orFail(await client.exchanges(read))
     if (read !== undefined) context.say(electionText(read, genesis, exchanges))
     context.end({
@@ -67,6 +68,15 @@ export async function runShow(id: string, options: NetworkOptions, context: Cont
       ...(poll && pollJson(poll, genesis)),
       ...(read && electionJson(read, genesis, exchanges)),
     })
+  })
+}
+
+/** Says who can decrypt. Electorates can differ in that, so a sentence that is not true of all names its own. */
+function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis): readonly string[] {
+  const all = electorates.map(({ name, read }) => ({ name, lines: custodyText(custodyOf(read, genesis)) }))
+  return [...new Set(all.flatMap(({ lines }) => lines))].map((line) => {
+    const names = all.flatMap(({ name, lines }) => (lines.includes(line) ? [name] : []))
+    return names.length === all.length ? line : `${names.join(', ')}: ${line}`
   })
 }
 

@@ -7,6 +7,7 @@ import {
   type CertifiedPoll,
   type Figures,
   factorProofsOf,
+  hasPaperBallots,
   missingNames,
   pollFigures,
   recordFigures,
@@ -121,7 +122,7 @@ export function pollView(read: Read<CertifiedPoll>): object {
       questions: votesView({
         ...figures,
         ...(sum && { result: sum }),
-        ...(paper && { paper: { struck: 0, undecided: 0, leftOut: 0, totals: paper } }),
+        ...(paper && { paper: { struck: 0, undecided: 0, leftOut: 0, ...figures.paper, totals: paper } }),
       }),
     }),
     electorates: electorates.map((one) => {
@@ -139,7 +140,8 @@ export function pollView(read: Read<CertifiedPoll>): object {
   }
 }
 
-function turnoutView({ roll, voted, ballots, paper }: ElectionRecord): object {
+function turnoutView(record: ElectionRecord): object {
+  const { roll, voted, ballots, paper } = recordFigures(record)
   return { voters: roll?.voters ?? 0, voted, votedOnPaper: paper?.struck ?? 0, ballots }
 }
 
@@ -155,7 +157,11 @@ function votesView(figures: Pick<Figures, 'questions' | 'result' | 'numbers' | '
   return questions.map((question, i) => {
     if (isNumbers(question)) {
       const answers = question.answers.map((answer) => ({ answer }))
-      return { question: question.question, answers, count: numbersView(question, numbers?.[i] ?? []) }
+      return {
+        question: question.question,
+        answers,
+        count: numbersView(question, numbers?.[i] ?? [], hasPaperBallots(figures)),
+      }
     }
     const isBlank = 'blank' in question && question.blank
     const names = choiceNames(question, '').slice(isBlank ? 1 : 0)

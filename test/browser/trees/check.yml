@@ -18,7 +18,9 @@
       - listitem: Ada Müller
   - definition:
     - button "Change Who shall lead the council?": Change
-  - paragraph: This device encrypts your choices before it sends them, so nobody else can read them.
+  - paragraph: This device encrypts your choices before it sends them.
+  - paragraph: "One trustee has the whole key, and alone could read every ballot: node-1."
+  - group: Who can decrypt the ballots?
   - paragraph:
     - strong: You have not voted yet.
   - button "Cast my ballot"

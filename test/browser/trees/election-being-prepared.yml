@@ -20,8 +20,10 @@
   - term: Voting ends
   - definition: TIME
   - heading "Who holds the key" [level=2]
-  - paragraph: Ballots are encrypted. These trustees hold the key to them in parts, and nobody has the whole key. They decrypt the sum of all ballots, never a single ballot.
-  - paragraph: To decrypt, 1 of 1 trustees must take part.
+  - paragraph: Ballots are encrypted. By the rules, the trustees decrypt only the sum of all ballots.
+  - paragraph:
+    - strong: "One trustee has the whole key, and alone could read every ballot: node-1."
+  - paragraph: If only one person votes, or all vote alike, the result itself shows how they voted.
   - table:
     - rowgroup:
       - row "Trustee Part":

@@ -37,6 +37,9 @@
       - row "Voters on the list 4":
         - rowheader "Voters on the list"
         - cell "4"
+      - row "Voters who voted 3 (75%)":
+        - rowheader "Voters who voted"
+        - cell "3 (75%)"
       - row "Voters who voted electronically 1 (25%)":
         - rowheader "Voters who voted electronically"
         - cell "1 (25%)"
@@ -55,8 +58,10 @@
   - term: Voting ends
   - definition: TIME
   - heading "Who holds the key" [level=2]
-  - paragraph: Ballots are encrypted. These trustees hold the key to them in parts, and nobody has the whole key. They decrypt the sum of all ballots, never a single ballot.
-  - paragraph: To decrypt, 1 of 1 trustees must take part.
+  - paragraph: Ballots are encrypted. By the rules, the trustees decrypt only the sum of all ballots.
+  - paragraph:
+    - strong: "One trustee has the whole key, and alone could read every ballot: node-1."
+  - paragraph: If only one person votes, or all vote alike, the result itself shows how they voted.
   - table:
     - rowgroup:
       - row "Trustee Part":

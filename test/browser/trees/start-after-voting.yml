@@ -1,12 +1,13 @@
 - main:
   - heading "Town vote 2027" [level=1]
   - paragraph: Three questions to all voters of the town.
-  - paragraph: You have voted on this device, and your ballot has arrived.
+  - paragraph: Somebody has voted on this device. If it was not you, start with your own voting code.
+  - paragraph:
+    - 'button "That was me: show my receipt"'
   - paragraph: You can vote until TIME.
   - paragraph: You need the letter with your voting code.
   - paragraph: You can change your vote until the end. Only your last ballot counts.
-  - button "Show my receipt"
-  - button "Change my vote"
+  - button "Start"
   - list:
     - listitem:
       - button "Check my ballot"

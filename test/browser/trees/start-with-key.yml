@@ -4,6 +4,7 @@
   - paragraph: Your key is on this device. You need nothing else.
   - paragraph: You can change your vote until the end. Only your last ballot counts.
   - button "Start"
+  - button "Vote with another voting code"
   - paragraph:
     - button "Vote on paper instead"
   - list:

@@ -31,7 +31,7 @@ import {
   ownedDecryptionJson,
   type PartialDecryption,
   payloadHash,
-  verifyFactors,
+  verifyCheckedFactors,
   verifyPartialDecryption,
 } from '../election/index.ts'
 import type { CeremonyMoment } from './ceremony-time.ts'
@@ -336,7 +336,7 @@ function withDecryption(
     decoded?.ok !== true ||
     !verifyPartialDecryption(election.election!, tally, key, decoded.value).ok ||
     (factorProof !== undefined &&
-      !verifyFactors(election.election!, tally, key, decoded.value.factors, factorProof))
+      !verifyCheckedFactors(election.election!, tally, key, decoded.value.factors, factorProof))
   )
     return withRecord(election, { mixing: withFault(mixing, owner, 'false-decryption') })
   log.put(mixedKey(election.index, mixing.shuffles.length + record.decryptions.length), whole)

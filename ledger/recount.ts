@@ -44,7 +44,7 @@ export function recount(record: ElectionRecord, ceremony: Ceremony): Recounted {
     const proof = record.safeguards?.factorProofs.find((one) => one.owner === owner)?.proof
     if (
       proof !== undefined &&
-      !belenios.verifyFactors(election, tally.value, author, decoded.value.factors, proof)
+      !belenios.verifyCheckedFactors(election, tally.value, author, decoded.value.factors, proof)
     )
       return refuse('result-wrong', `decryption ${owner} has false factors`)
     decryptions.push({ owner, decryption: decoded.value })

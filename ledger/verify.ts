@@ -10,7 +10,7 @@ import {
   decodePartialDecryption,
   type Place,
   verifyAnyBallots,
-  verifyFactors,
+  verifyCheckedFactors,
   verifyPartialDecryption,
 } from '../election/index.ts'
 import type { Find } from './election-state.ts'
@@ -119,7 +119,7 @@ function verifyDecryption(find: Find, transaction: TransactionOf<'partialDecrypt
   }
   const { factorProof } = transaction
   return factorProof === undefined ||
-    verifyFactors(found.election, found.tally, key, decoded.value.factors, factorProof)
+    verifyCheckedFactors(found.election, found.tally, key, decoded.value.factors, factorProof)
     ? ok(undefined)
     : refuse('decryption-invalid', `of ${author}: the proof of its factors does not verify`)
 }

@@ -38,14 +38,22 @@ export function startRegistrars(world: World, dice: Dice): Step {
     if (paper === undefined) continue
     for (const [turn, name] of inTurn.entries()) world.start(() => handlePaper(world, name, turn, contest))
   }
+  const found: string[] = []
   return async () => {
     for (const [uuid, find] of missing) {
       const roll = await find()
       if (roll === undefined) continue
       missing.delete(uuid)
+      found.push(uuid)
       for (const [turn, name] of inTurn.entries()) world.start(() => bringRoll(world, name, turn, uuid, roll))
     }
+    if (found.some((uuid) => needsRoll(world, uuid))) world.stayAwake()
   }
+}
+
+function needsRoll(world: World, uuid: string): boolean {
+  const record = world.record(uuid)
+  return record?.phase === 'draft' && record.roll === undefined
 }
 
 /** Returns the roll of the people: of their tickets, if there is an exchange. */
@@ -97,17 +105,14 @@ async function bringRoll(
   const pen = { publicKey: keyOf(name), privateKey: privateKeyOf(name) }
   const publish = (one: RollFile): Promise<void> =>
     publishRoll(connection, uuid, one, pen, TIMEOUT_S, () => undefined)
-  const isNeeded = (): boolean =>
-    world.record(uuid)?.phase === 'draft' && world.record(uuid)?.roll === undefined
   const published = () => world.record(uuid)?.rolls.find(({ hash }) => equalBytes(hash, roll.hash))
   await world.until(() => world.record(uuid) !== undefined)
   const from = world.height + turn * TURN_BLOCKS
   if (turn === 0 && world.plan.correctsRoll && roll.entries.length > 1)
     await unlessRefused(publish(rollOf(roll.entries.slice(1))))
-  while (isNeeded()) {
+  while (needsRoll(world, uuid)) {
     const { received = 0, chunks = 1, signers = [] } = published() ?? {}
     const hasSigned = signers.some((key) => equalBytes(key, pen.publicKey))
-    if (!world.isFaulty(name) && !hasSigned) world.stayAwake()
     const { height } = world
     if (received < chunks && height >= from) await unlessRefused(publish(roll))
     else if (received === chunks && !hasSigned)

@@ -62,6 +62,14 @@ export const LIMITS: readonly PlantedBug[] = [
     seeds: { from: 1, count: 1 },
   },
   {
+    name: 'rolls-without-end',
+    rule: 'a registrar replaces its roll at most eight times',
+    edits: [{ file: 'ledger/check.ts', find: 'if (step > MAX_ROLL_REPLACEMENTS)', replace: 'if (false)' }],
+    convictedBy: ['limits'],
+    profile: 'withdrawn-roll',
+    seeds: SEEDS,
+  },
+  {
     name: 'forgeries-keep-a-voter-out',
     rule: "only verified ballots count towards a voter's places in the pool",
     edits: [

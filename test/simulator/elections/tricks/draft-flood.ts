@@ -11,8 +11,16 @@ export const draftFlood: Trick = {
   roles: ['administrator'],
   needs: { kind: ['plain'], hasOutsideTrustee: [false], upgrades: [false] },
   // Such a run takes as long as dozens of others.
-  weight: 0.02,
+  weight: 0.01,
   play: (scene) => flooding(scene, 3200, CENTURY_MS),
+}
+
+export const longList: Trick = {
+  describe: 'drafts elections that are abandoned at once, while a trustee that reads the list is needed',
+  roles: ['administrator'],
+  needs: { hasOutsideTrustee: [true], trustees: ['two mandatory'], kind: ['plain'], upgrades: [false] },
+  weight: 0.3,
+  play: (scene) => flooding(scene, 20, 1500),
 }
 
 function flooding({ world, party, tried }: Scene, count: number, waitMs: number): Play {

@@ -3,7 +3,7 @@ import type { Trick } from '../types.ts'
 import { badShare } from './bad-share.ts'
 import { ballotFlood } from './ballot-flood.ts'
 import { crowdOut } from './crowd-out.ts'
-import { draftFlood } from './draft-flood.ts'
+import { draftFlood, longList } from './draft-flood.ts'
 import { bareLetters, copiedTicket, missingEntries, stolenLogIn, unverifiedAddress } from './enrolment.ts'
 import { extreme } from './extreme.ts'
 import { falseFactor } from './false-factor.ts'
@@ -20,6 +20,7 @@ import { replay } from './replay.ts'
 import { secondCeremony } from './second-ceremony.ts'
 import { silent } from './silent.ts'
 import { tamper } from './tamper.ts'
+import { withdrawnRoll } from './withdrawn-roll.ts'
 
 export const TRICKS: Readonly<Record<string, Trick>> = {
   replay,
@@ -36,6 +37,8 @@ export const TRICKS: Readonly<Record<string, Trick>> = {
   'bad-share': badShare,
   'false-factor': falseFactor,
   'draft-flood': draftFlood,
+  'long-list': longList,
+  'withdrawn-roll': withdrawnRoll,
   'mark-as-uuid': markAsUuid,
   'further-exchange': furtherExchange,
   'false-roll': falseRoll,

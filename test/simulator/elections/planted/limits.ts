@@ -62,6 +62,27 @@ export const LIMITS: readonly PlantedBug[] = [
     seeds: { from: 1, count: 1 },
   },
   {
+    name: 'long-list-stops-trustees',
+    rule: 'a client lists the live elections, however many have ended',
+    // The old limit was 12,288 elections. Drafting so many takes a minute, so this bug has a lower one.
+    edits: [
+      {
+        file: 'client/questions/list.ts',
+        find: 'import type { SignedHead }',
+        replace: "import { PsephosError } from '../error.ts'\nimport type { SignedHead }",
+      },
+      {
+        file: 'client/questions/list.ts',
+        find: 'if (isAtEnd(whole.value)) return whole',
+        replace:
+          "if (whole.value.length <= 16) return whole\nthrow new PsephosError('refused', 'the list is too long')",
+      },
+    ],
+    convictedBy: ['ending'],
+    profile: 'long-list',
+    seeds: SEEDS,
+  },
+  {
     name: 'rolls-without-end',
     rule: 'a registrar replaces its roll at most eight times',
     edits: [{ file: 'ledger/check.ts', find: 'if (step > MAX_ROLL_REPLACEMENTS)', replace: 'if (false)' }],

@@ -5,7 +5,6 @@
  * the tickets of all voters. So an entry replaces or cancels another one only if most desks hold it: then an honest
  * desk has checked it (`book.ts`), and has told the person.
  */
-import type { MergeFault } from './merge.ts'
 import type { Listed } from './people.ts'
 
 /** A valid entry in the evidence. */
@@ -27,7 +26,16 @@ interface Held extends Found {
   readonly isCommon: boolean
 }
 
-const DETAILS = {
+type Conflict = 'log-in-used' | 'entries-disputed' | 'entries-outvoted' | 'ticket-shared'
+
+/** A conflict between entries, with the names of the people concerned. */
+export interface ConflictFault {
+  readonly code: Conflict
+  readonly detail: string
+  readonly people: readonly string[]
+}
+
+const DETAILS: Readonly<Record<Conflict, string>> = {
   'log-in-used': 'two entries came from one log-in, so neither counts',
   'entries-disputed':
     'the desks have different entries in their names, and most desks have none of them, so none counts. Ask them how often they logged in, and send them letters',
@@ -35,15 +43,13 @@ const DETAILS = {
     'a later entry in their names does not count, because most desks do not have it. Ask them whether they enrolled again',
   'ticket-shared':
     'they have handed in a ticket that another person has handed in, too, so they are not on the roll',
-} as const satisfies Partial<Record<MergeFault['code'], string>>
-
-type Conflict = keyof typeof DETAILS
+}
 
 /** Returns at most one entry for each person, in the order of the list, and the conflicts with the names of people. */
 export function standingEntries(
   entries: readonly Found[],
   desks: number,
-): { readonly standing: readonly Found[]; readonly faults: readonly MergeFault[] } {
+): { readonly standing: readonly Found[]; readonly faults: readonly ConflictFault[] } {
   const ofPeople = [...grouped(entries, ({ person }) => [person.place])].sort(([a], [b]) => a - b)
   const conflicts: { readonly code: Conflict; readonly name: string }[] = []
   const chosen: Held[] = []

@@ -21,7 +21,8 @@ const PROMISED: Readonly<Record<string, readonly string[]>> = JSON.parse(
 function play(hour: number, part: (stage: Stage, setHour: SetHour) => Promise<void>): Promise<void> {
   const missing = new Set<string>()
   const observe: Observer = (name, answer) => {
-    for (const one of missingParts(PROMISED[name] ?? [], answer)) missing.add(`${name}: ${one}`)
+    const parts = PROMISED[name] ?? assert.fail(`30508cf was not asked for "${name}": make its fixture again`)
+    for (const one of missingParts(parts, answer)) missing.add(`${name}: ${one}`)
   }
   return inTemporaryDirectory((directory) =>
     withShiftedClock(hour, async (setHour) => {

@@ -79,6 +79,8 @@ export function decodeHeaderOf(block: Uint8Array): Result<BlockHeader, Refusal<'
 
 /** The room left in a block. Mutable: proposers fill it, validators check with it. */
 export interface BlockRoom {
+  /** Whether a transaction fits. */
+  fits(transaction: Transaction, bytes: Uint8Array): boolean
   /** Takes a transaction if it fits; returns whether it did. */
   takes(transaction: Transaction, bytes: Uint8Array): boolean
 }
@@ -87,22 +89,18 @@ export function blockRoom(): BlockRoom {
   let count = 0
   let bytes = limits.BLOCK_OVERHEAD_BYTES
   let points = 0
-  return {
-    takes: (transaction, encoded) => {
-      const moreBytes = encoded.length + limits.TRANSACTION_OVERHEAD_BYTES
-      const morePoints = pointsOf(transaction)
-      if (
-        count + 1 > limits.MAX_BLOCK_TRANSACTIONS ||
-        bytes + moreBytes > limits.MAX_BLOCK_BYTES ||
-        points + morePoints > limits.MAX_BLOCK_POINTS
-      )
-        return false
-      count += 1
-      bytes += moreBytes
-      points += morePoints
-      return true
-    },
+  const fits: BlockRoom['fits'] = (transaction, encoded) =>
+    count < limits.MAX_BLOCK_TRANSACTIONS &&
+    bytes + encoded.length + limits.TRANSACTION_OVERHEAD_BYTES <= limits.MAX_BLOCK_BYTES &&
+    points + pointsOf(transaction) <= limits.MAX_BLOCK_POINTS
+  const takes: BlockRoom['takes'] = (transaction, encoded) => {
+    if (!fits(transaction, encoded)) return false
+    count += 1
+    bytes += encoded.length + limits.TRANSACTION_OVERHEAD_BYTES
+    points += pointsOf(transaction)
+    return true
   }
+  return { fits, takes }
 }
 
 const STRIKE_POINTS: number = limits.MAX_BLOCK_POINTS / limits.MAX_STRIKES

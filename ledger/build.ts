@@ -42,11 +42,12 @@ export function buildWholeBlock(
   const rejected: { readonly id: Uint8Array; readonly rejection: Rejection }[] = []
   const workspace = openWorkspace(state, time, inputs)
   const taken: Decoded[] = []
-  for (const candidate of ordered(candidates)) {
+  offer(candidates, (candidate) => {
     const admitted = admit(workspace, candidate)
     if (admitted.ok) taken.push(candidate)
     else rejected.push({ id: candidate.hash, rejection: admitted.error })
-  }
+    return admitted.ok
+  })
   const next = closeWorkspace(workspace)
   const height = state.head.height + 1
   const version = protocolVersionAt(state, height)
@@ -64,20 +65,24 @@ export function buildWholeBlock(
   return { block: joined(header, taken), execution: finished(workspace, next, header), rejected }
 }
 
-/** The candidates that fit, without duplicates, in a block's order. If one of them is rejected later, its room stays empty in this block. */
-function ordered(candidates: readonly Decoded[]): readonly Decoded[] {
+/**
+ * Offers the candidates that fit to `isAdmitted`, without duplicates and in a block's order. Rejected transactions have
+ * a room of their own, so that they do not keep valid ones out. Beyond it they use the block's, which limits the work.
+ */
+function offer(candidates: readonly Decoded[], isAdmitted: (candidate: Decoded) => boolean): void {
   const room = blockRoom()
+  const roomOfRejected = blockRoom()
   const seen = new Set<string>()
-  const others: Decoded[] = []
   const ballots: Decoded[] = []
   for (const candidate of candidates) {
     const { transaction, bytes, id } = candidate
-    if (seen.has(id) || !room.takes(transaction, bytes)) continue
+    if (seen.has(id) || !room.fits(transaction, bytes)) continue
     seen.add(id)
-    const list = transaction.kind === 'ballot' ? ballots : others
-    list.push(candidate)
+    if (transaction.kind === 'ballot') ballots.push(candidate)
+    else if (!isAdmitted(candidate) && roomOfRejected.takes(transaction, bytes)) continue
+    room.takes(transaction, bytes)
   }
-  return [...others, ...ballots.sort(byId)]
+  for (const ballot of ballots.sort(byId)) isAdmitted(ballot)
 }
 
 function byId(a: Decoded, b: Decoded): number {

@@ -146,6 +146,9 @@ export class Pool {
 
   /** Removes transactions that the ledger rejected while building a block, except those that a later time or an earlier block may make valid. */
   drop(rejected: ReadonlyMap<string, Rejection>): void {
+    const tried = [...rejected.keys()].flatMap((id) => this.get(id)?.transaction ?? [])
+    // A rejected transaction uses up its share's turn. Otherwise a party could stay first in line with invalid ones.
+    this.#space.shares.served(new Set(tried.map(shareOf)))
     for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(id)
   }
 

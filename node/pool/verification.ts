@@ -3,6 +3,7 @@ import { assert } from '../../base/index.ts'
 import type { BallotOutcome } from '../../election/index.ts'
 import {
   beleniosElection,
+  checkTransaction,
   dependsOnState,
   protocolVersionAt,
   type TransactionKind,
@@ -89,7 +90,10 @@ async function verifyOther(
 ): Promise<Verification> {
   const { transaction, id } = entry
   if (!chain.isVerified(id)) {
-    const verified = verifyTransaction(chain.state(), transaction)
+    // A block may have come since the pool's cheap checks, on which the verification relies.
+    const state = chain.state()
+    const checked = checkTransaction(state, transaction, Math.max(clock.now(), state.head.time + 1))
+    const verified = checked.ok ? verifyTransaction(state, transaction) : checked
     if (verified.ok && !dependsOnState(transaction.kind)) chain.rememberVerified(id)
     await clock.pause()
     if (!verified.ok) return { ...VALID, fault: verified.error }

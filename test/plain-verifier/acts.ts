@@ -1,0 +1,94 @@
+/** What the signed transactions of an election add up to ("Steps", "A roll", "Paper beside electronic ballots"). */
+import { demand, demandSame, type Hex } from './basics.ts'
+import { DRAFT, type ElectionRecord, type PaperTotals } from './record.ts'
+import type { Election } from './setup.ts'
+import type { Act } from './transactions.ts'
+
+const WRONG_STEP = 'a transaction is signed for another step'
+
+const ofKind = (acts: readonly Act[], kind: number): Act[] => acts.filter((act) => act.kind === kind)
+
+/** Checks that the administrator signed the draft, and that enough registrars signed the roll, each in its step. */
+export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]): void {
+  const drafts = ofKind(acts, 1).map(({ draft }) => DRAFT.root(draft!))
+  demandSame(drafts, [DRAFT.root(record.draft)], 'the administrator did not sign the draft')
+  const { registrars, registrarThreshold } = record.draft
+  const [rollSteps, signatureSteps] = [registrars.map(() => 0), registrars.map(() => 0)]
+  const rolls = new Map<number, { hash: Hex; signers: Set<number> }>()
+  for (const { kind, author, step, rollHash } of acts) {
+    const registrar = registrars.indexOf(author)
+    const own = rolls.get(registrar)
+    if (kind === 3 && own?.hash === rollHash) demand(step === rollSteps[registrar]! - 1, WRONG_STEP)
+    else if (kind === 3) {
+      demand(step === rollSteps[registrar]!++, WRONG_STEP)
+      if (own) for (const each of new Set([registrar, ...own.signers])) signatureSteps[each]!++
+      rolls.set(registrar, { hash: rollHash!, signers: new Set() })
+    } else if (kind === 4) {
+      demand(step === signatureSteps[registrar], WRONG_STEP)
+      for (const roll of rolls.values()) if (roll.hash === rollHash) roll.signers.add(registrar)
+    }
+  }
+  demand(
+    [...rolls.values()].some(
+      ({ hash, signers }) => hash === record.roll[0]?.hash && signers.size >= registrarThreshold,
+    ),
+    'too few registrars signed the roll',
+  )
+  const kept = record.safeguards[0]!
+  demandSame([kept.rollSteps, kept.signatureSteps], [rollSteps, signatureSteps], 'the record has other steps')
+}
+
+/** Checks that the trustees signed their shuffles and factor proofs, and that the steps of their parts rise. */
+export function checkTrusteesActs(record: ElectionRecord, { owners }: Election, acts: readonly Act[]): void {
+  const steps = new Map<Hex, number>()
+  for (const { author, index, step } of ofKind(acts, 18)) {
+    // A silent turn also raises the step, and leaves no transaction.
+    const last = steps.get(author) ?? -1
+    demand(index === 0 ? step > last : step === last, WRONG_STEP)
+    steps.set(author, step)
+  }
+  const by = (owner: number) => acts.filter(({ author }) => author === owners[owner - 1]?.signer)
+  const { shuffleSteps, factorProofs } = record.safeguards[0]!
+  for (const { owner, hash, signature } of record.mixing[0]?.shuffles ?? []) {
+    const last = by(owner).find((act) => act.signature === signature && act.hash === hash)
+    demand(last, `trustee ${owner} did not sign its shuffle`)
+    demand(last.step === shuffleSteps.find((each) => each.owner === owner)?.step, WRONG_STEP)
+  }
+  for (const { owner, proof } of factorProofs) {
+    const signed = by(owner).flatMap(({ factorProof }) => factorProof ?? [])
+    demand(signed.includes(proof), `trustee ${owner} did not sign its factor proof`)
+  }
+}
+
+/** Returns the credentials that enough registrars have named. */
+export function struckOff({ draft }: ElectionRecord, acts: readonly Act[]): ReadonlySet<Hex> {
+  const namers = new Map<Hex, Set<Hex>>()
+  for (const { author, credentials } of ofKind(acts, 16))
+    for (const credential of credentials!) namers.set(credential, new Set(namers.get(credential)).add(author))
+  return new Set(
+    [...namers.keys()].filter((credential) => namers.get(credential)!.size >= draft.registrarThreshold),
+  )
+}
+
+/** Returns the totals on paper that the registrars' statements agree on, which must be those of the record. */
+export function agreedTotals(record: ElectionRecord, acts: readonly Act[]): PaperTotals | undefined {
+  const isSame = (one?: PaperTotals, other?: PaperTotals) => JSON.stringify(one) === JSON.stringify(other)
+  const last = new Map<Hex, Act>()
+  let used = new Map<Hex, Act>()
+  let agreed: PaperTotals | undefined
+  for (const act of ofKind(acts, 17)) {
+    demand(act.number! > (last.get(act.author)?.number ?? -1), 'paper totals are stale')
+    last.set(act.author, act)
+    const agreeing = [...last.values()].filter(
+      (each) => used.get(each.author) !== each && isSame(each.totals, act.totals),
+    )
+    if (isSame(agreed, act.totals) || agreeing.length < record.draft.registrarThreshold) continue
+    agreed = act.totals
+    used = new Map(last)
+  }
+  demand(
+    isSame(agreed, record.safeguards[0]!.agreement[0]?.totals),
+    'the registrars did not agree on the paper totals',
+  )
+  return agreed
+}

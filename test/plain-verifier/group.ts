@@ -1,0 +1,84 @@
+/** Belenios' group Ed25519 (specification 5.2.1), and its proofs of a logarithm. The group is written additively. */
+import type { EdwardsPoint } from '@noble/curves/abstract/edwards.js'
+import { ed25519 } from '@noble/curves/ed25519.js'
+import { bigEndian, demand, type Hex, hash, numberOf, reversed } from './basics.ts'
+
+export type Point = EdwardsPoint
+export type Proof = Readonly<{ challenge: string; response: string }>
+export type CiphertextJson = Readonly<{ alpha: Hex; beta: Hex }>
+export type Ciphertext = Readonly<{ alpha: Point; beta: Point }>
+
+export const G: Point = ed25519.Point.BASE
+export const NEUTRAL: Point = ed25519.Point.ZERO
+export const Q: bigint = ed25519.Point.Fn.ORDER
+
+/** Returns the point of the curve with this canonical encoding, if there is one. */
+export function onCurve(digits: Hex): Point | undefined {
+  try {
+    return ed25519.Point.fromHex(reversed(digits))
+  } catch {
+    return undefined
+  }
+}
+
+export const show = (value: Point): Hex => reversed(value.toHex())
+export const showAll = (values: readonly Point[]): string => values.map(show).join(',')
+
+/** Reads a point, and refuses one outside the subgroup of order q. */
+export function point(digits: Hex): Point {
+  const value = onCurve(digits)
+  demand(value && show(value) === digits && value.isTorsionFree(), 'a point is not in the group')
+  return value
+}
+
+/** Reads a decimal scalar below q. */
+export function scalar(digits: string): bigint {
+  demand(/^(0|[1-9]\d*)$/.test(digits) && BigInt(digits) < Q, 'a scalar is not below the order of the group')
+  return BigInt(digits)
+}
+
+export const modQ = (value: bigint): bigint => ((value % Q) + Q) % Q
+export const divide = (above: bigint, below: bigint): bigint => ed25519.Point.Fn.div(modQ(above), modQ(below))
+export const times = (base: Point, factor: bigint | number): Point =>
+  base.multiplyUnsafe(modQ(BigInt(factor)))
+export const sum = (values: readonly Point[]): Point => values.reduce((all, one) => all.add(one), NEUTRAL)
+export const challengeOf = (text: string): bigint => numberOf(hash(text)) % Q
+
+/** Adds up each point times the factor at its place. */
+export const combine = (bases: readonly Point[], factors: readonly bigint[]): Point =>
+  sum(bases.map((base, index) => times(base, factors[index]!)))
+
+export const ciphertext = (json: CiphertextJson): Ciphertext => ({
+  alpha: point(json.alpha),
+  beta: point(json.beta),
+})
+
+export const ciphertextJson = ({ alpha, beta }: Ciphertext): CiphertextJson => ({
+  alpha: show(alpha),
+  beta: show(beta),
+})
+
+export const sumCiphertexts = (values: readonly Ciphertext[]): Ciphertext => ({
+  alpha: sum(values.map(({ alpha }) => alpha)),
+  beta: sum(values.map(({ beta }) => beta)),
+})
+
+/** Writes a proof as the ledger does. */
+export const proofBytes = ({ challenge, response }: Proof): Hex => bigEndian(challenge) + bigEndian(response)
+
+/** Claims that each second point is the same multiple of its first one. */
+export type Claim = readonly (readonly [base: Point, multiple: Point])[]
+
+/** Verifies that one of the claims holds. The challenges add up to the hash of `prefix|` and the commitments. */
+export function provesOneOf(prefix: string, claims: readonly Claim[], proofs: readonly Proof[]): boolean {
+  if (proofs.length !== claims.length) return false
+  const commitments = proofs.flatMap(({ challenge, response }, index) =>
+    claims[index]!.map((pair) => combine(pair, [scalar(response), scalar(challenge)])),
+  )
+  const total = proofs.reduce((all, { challenge }) => all + scalar(challenge), 0n)
+  return total % Q === challengeOf(`${prefix}|${showAll(commitments)}`)
+}
+
+/** Verifies a Schnorr proof for the logarithm of `key`. */
+export const provesKey = (prefix: string, key: Point, proof: Proof): boolean =>
+  provesOneOf(prefix, [[[G, key]]], [proof])

@@ -1,0 +1,215 @@
+/** An election's record and ceremony ("State root and proofs"). The interfaces name only the fields that are read. */
+import { demand, type Hex } from './basics.ts'
+import {
+  boolean,
+  byteList,
+  bytes,
+  container,
+  fixedLength,
+  hexList,
+  list,
+  type Type,
+  text,
+  uint,
+} from './ssz.ts'
+
+type List<T> = readonly T[]
+
+export type Party = Readonly<{ publicKey: Hex }>
+export type PaperTotals = Readonly<{ ballots: number; counts: List<List<number>> }>
+export type RollEntry = Readonly<{ credential: Hex; weight: number }>
+
+export interface Draft {
+  readonly uuid: string
+  readonly name: string
+  readonly description: string
+  readonly questions: List<{
+    question: string
+    answers: List<string>
+    blank: boolean
+    min: number
+    max: number
+  }>
+  readonly administratorName: List<string>
+  readonly credentialAuthorityName: List<string>
+  readonly registrars: List<Hex>
+  readonly registrarThreshold: number
+  readonly mandatoryTrustees: List<Party>
+  readonly trustees: List<Party>
+  readonly trusteeThreshold: number
+}
+
+export interface ElectionRecord {
+  readonly draft: Draft
+  readonly administrator: Hex
+  readonly phase: number
+  readonly ceremonyRoot: Hex
+  readonly roll: List<{ hash: Hex; root: Hex; voters: number; totalWeight: number; signers: List<Hex> }>
+  readonly electionKey: List<Hex>
+  readonly electionHash: List<Hex>
+  readonly board: List<{ hash: Hex; height: number }>
+  readonly ballotsRoot: Hex
+  readonly ballots: number
+  readonly countingRoot: Hex
+  readonly voted: number
+  readonly votedWeight: number
+  readonly tally: List<Hex>
+  readonly result: List<List<List<number>>>
+  readonly mixing: List<{ shuffles: List<{ owner: number; hash: Hex; signature: Hex }>; votes: List<Hex> }>
+  readonly tickets: List<unknown>
+  readonly safeguards: List<{
+    draftedAt: number
+    rollSteps: List<number>
+    signatureSteps: List<number>
+    shuffleSteps: List<{ owner: number; step: number }>
+    factorProofs: List<{ owner: number; proof: Hex }>
+    agreement: List<{ totals: PaperTotals }>
+  }>
+}
+
+export interface Ceremony {
+  readonly attempt: number
+  readonly members: List<{
+    place: number
+    certificate: List<Hex>
+    commitment: List<Hex>
+    dealing: List<{ polynomial: Hex }>
+    key: List<Hex>
+  }>
+  readonly mandatory: List<{ commitment: List<Hex>; key: List<Hex> }>
+}
+
+const [u8, u16, u32, u64, b32, b64] = [uint(1), uint(2), uint(4), uint(8), bytes(32), bytes(64)]
+const optional = <T>(type: Type<T>) => list(type, 1)
+const parties = list(container({ name: text(192), publicKey: b32 }), 256)
+const counts = list(list(u64, 512), 64)
+const byRegistrar = list(u32, 32)
+const signers = list(b32, 32)
+
+export const ROLL_ENTRY: Type<RollEntry> = container({ credential: b32, weight: u64 })
+export const PAPER_TOTALS: Type<PaperTotals> = container({ ballots: u32, counts })
+
+export const DRAFT: Type<Draft> = container({
+  uuid: text(64),
+  name: text(1024),
+  description: text(8192),
+  questions: list(
+    container({ question: text(1024), answers: list(text(1024), 256), blank: boolean, min: u16, max: u16 }),
+    64,
+  ),
+  administratorName: optional(text(1024)),
+  credentialAuthorityName: optional(text(1024)),
+  registrars: list(b32, 32),
+  registrarThreshold: u16,
+  mandatoryTrustees: parties,
+  trustees: parties,
+  trusteeThreshold: u16,
+  opensAt: u64,
+  closesAt: u64,
+})
+
+const rollProgress = container({
+  registrar: b32,
+  hash: b32,
+  isWeighted: boolean,
+  chunks: u16,
+  received: u16,
+  chunksRoot: b32,
+  signers,
+})
+
+const paper = container({
+  strikesRoot: b32,
+  lists: byRegistrar,
+  named: u32,
+  struck: u32,
+  withdrawn: u32,
+  leftOut: u32,
+  totals: list(container({ registrar: u16, number: u32, totals: PAPER_TOTALS }), 32),
+})
+
+const mixing = container({
+  numbersRoot: b32,
+  turn: u16,
+  deadline: u64,
+  shuffles: list(container({ owner: u16, hash: b32, signature: b64 }), 256),
+  faults: list(container({ owner: u16, kind: u8, times: u32 }), 768),
+  publications: list(container({ owner: u16, hash: b32, parts: u16, digest: b32 }), 256),
+  votes: optional(hexList(491520)),
+})
+
+const safeguards = container({
+  draftedAt: u64,
+  rollSteps: byRegistrar,
+  signatureSteps: byRegistrar,
+  mixingSteps: list(u32, 256),
+  shuffleSteps: list(container({ owner: u16, step: u32 }), 256),
+  factorProofs: list(container({ owner: u16, proof: b64 }), 256),
+  minute: u64,
+  minuteFrom: u32,
+  agreement: optional(container({ totals: PAPER_TOTALS, numbers: byRegistrar })),
+})
+
+const recordFields = {
+  draft: DRAFT,
+  administrator: b32,
+  phase: u8,
+  ceremonyRoot: b32,
+  rolls: list(rollProgress, 32),
+  roll: optional(
+    container({
+      registrar: b32,
+      hash: b32,
+      root: b32,
+      isWeighted: boolean,
+      voters: u32,
+      totalWeight: u64,
+      signers,
+    }),
+  ),
+  electionKey: optional(b32),
+  electionHash: optional(b32),
+  board: optional(container({ hash: b32, height: u32 })),
+  ballotsRoot: b32,
+  ballots: u32,
+  idsRoot: b32,
+  countingRoot: b32,
+  voted: u32,
+  votedWeight: u64,
+  tally: optional(hexList(65536)),
+  decryptions: list(container({ owner: u16, decryption: byteList(65536) }), 256),
+  result: optional(counts),
+  reason: optional(text(2048)),
+  paper: optional(paper),
+  mixing: optional(mixing),
+  // Only the empty list decodes, and it has the root of every empty list of at most one container.
+  tickets: list(byteList(0), 1),
+  safeguards: optional(safeguards),
+}
+
+/** The record of an election with `safeguards` and without tickets. */
+export const RECORD: Type<ElectionRecord> = {
+  root: container(recordFields).root,
+  decode(encoded) {
+    const hasAllFields = u32.decode(encoded.subarray(0, 4)) === fixedLength(Object.values(recordFields))
+    demand(hasAllFields, 'the election is older than protocol version 4')
+    return container(recordFields).decode(encoded)
+  },
+} as Type<ElectionRecord>
+
+const member = container({
+  place: u16,
+  certificate: optional(hexList(128)),
+  commitment: optional(b32),
+  dealing: optional(container({ polynomial: hexList(8320), sharesRoot: b32, transaction: b32 })),
+  key: optional(hexList(160)),
+})
+
+export const CEREMONY: Type<Ceremony> = container({
+  attempt: u16,
+  step: u8,
+  deadline: u64,
+  members: list(member, 256),
+  faults: list(container({ place: u16, attempt: u16, kind: u8, other: optional(u16) }), 256),
+  mandatory: list(container({ commitment: optional(b32), key: optional(hexList(512)) }), 256),
+})

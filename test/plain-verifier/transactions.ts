@@ -1,0 +1,136 @@
+/** Decodes the transactions of an election, and verifies their authors' signatures ("Transactions"). */
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { base64, demand, type Hex, hash, hexOf, textOf } from './basics.ts'
+import { isSigned } from './chain.ts'
+import {
+  DRAFT,
+  type Draft,
+  type ElectionRecord,
+  PAPER_TOTALS,
+  type PaperTotals,
+  ROLL_ENTRY,
+} from './record.ts'
+import { boolean, byteList, bytes, container, decimal, list, pair, type Type, text, uint } from './ssz.ts'
+
+/** A signed transaction. A longer form has the `kind` of its older form. Each kind has only some of the fields. */
+export interface Act {
+  readonly kind: number
+  readonly signature: Hex
+  readonly author: Hex
+  readonly step: number
+  readonly uuid?: string
+  readonly draft?: Draft
+  readonly rollHash?: Hex
+  readonly hash?: Hex
+  readonly index?: number
+  readonly credentials?: readonly Hex[]
+  readonly number?: number
+  readonly totals?: PaperTotals
+  readonly factorProof?: Hex | readonly Hex[]
+}
+
+const [u16, u32, b32, b64] = [uint(2), uint(4), bytes(32), bytes(64)]
+const common = { uuid: text(64), author: b32 }
+const ceremony = { ...common, attempt: u16 }
+const signature = { ...common, rollHash: b32 }
+const chunk = { ...signature, isWeighted: boolean, index: u16, count: u16, entries: list(ROLL_ENTRY, 512) }
+const decryption = { ...common, decryption: byteList(65536) }
+const part = { ...common, hash: b32, index: u16, content: byteList(245760) }
+
+const BODIES: Readonly<Record<number, Type<Partial<Act> & { author: Hex }>>> = {
+  1: container({ draft: DRAFT, author: b32 }),
+  2: container({ ...ceremony, key: byteList(512) }),
+  3: container(chunk),
+  4: container(signature),
+  6: container(decryption),
+  7: container({ ...ceremony, certificate: bytes(128) }),
+  8: container({ ...ceremony, commitment: b32 }),
+  9: container({ ...ceremony, polynomial: byteList(8320), shares: list(byteList(512), 256) }),
+  10: container({ ...ceremony, key: bytes(160) }),
+  11: container({
+    ...ceremony,
+    dealer: u16,
+    share: byteList(512),
+    branch: bytes(9 * 32),
+    complaint: bytes(96),
+  }),
+  16: container({ ...common, credentials: list(b32, 128) }),
+  17: container({ ...common, number: u32, totals: PAPER_TOTALS }),
+  18: container(part),
+  22: container({ ...chunk, step: u32 }),
+  23: container({ ...signature, step: u32 }),
+  25: container({ ...part, step: u32, factorProof: list(b64, 1) }),
+  26: container({ ...decryption, factorProof: b64 }),
+}
+const OLDER_KINDS: Readonly<Record<number, number>> = { 22: 3, 23: 4, 25: 18, 26: 6 }
+
+function authorsOf(kind: number, { administrator, draft }: ElectionRecord): readonly Hex[] {
+  if (kind === 1) return [administrator]
+  if ([3, 4, 16, 17].includes(kind)) return draft.registrars
+  return [...draft.mandatoryTrustees, ...draft.trustees].map(({ publicKey }) => publicKey)
+}
+
+/** Returns the transactions of the election other than ballots, each signed by a party that can send it. */
+export function signedActs(
+  networkId: Hex,
+  record: ElectionRecord,
+  transactions: readonly Uint8Array[],
+): Act[] {
+  const seen = new Set<Hex>()
+  return transactions.flatMap((encoded) => {
+    const form = encoded[0]!
+    const body = BODIES[form]?.decode(encoded.subarray(65))
+    if (body === undefined || (body.draft ?? body).uuid !== record.draft.uuid) return []
+    const act = {
+      step: 0,
+      ...body,
+      kind: OLDER_KINDS[form] ?? form,
+      signature: bytesToHex(encoded.subarray(1, 65)),
+    }
+    demand(form === act.kind || act.step > 0 || act.factorProof?.length, 'a longer form has nothing more')
+    demand(
+      authorsOf(act.kind, record).includes(act.author),
+      "a transaction's author has no office in the election",
+    )
+    const content = bytesToHex(encoded.subarray(0, 1)) + bytesToHex(encoded.subarray(65))
+    const message = hexOf('psephos/transaction/1') + networkId + content
+    demand(isSigned(act.signature, message, act.author), 'a transaction has a false signature')
+    demand(!seen.has(hash(message)), 'a transaction was accepted twice')
+    seen.add(hash(message))
+    return [act]
+  })
+}
+
+const proof = container({ challenge: decimal, response: decimal })
+const answer = container({
+  choices: list(container({ alpha: b32, beta: b32, proofs: pair(proof) }), 512),
+  overallProof: list(proof, 514),
+  blankProof: list(pair(proof), 1),
+})
+const BALLOT = container({
+  uuid: text(64),
+  electionHash: b32,
+  credential: b32,
+  answers: list(answer, 64),
+  signature: proof,
+})
+
+/** Returns the Belenios JSON of an encoded ballot. */
+export function ballotJson(encoded: Uint8Array): string {
+  demand(encoded[0] === 5, 'a transaction is no ballot')
+  if (encoded[1] === '{'.charCodeAt(0)) return textOf(encoded.subarray(1))
+  const ballot = BALLOT.decode(encoded.subarray(1))
+  const unsigned = {
+    election_uuid: ballot.uuid,
+    election_hash: base64(ballot.electionHash),
+    credential: ballot.credential,
+    answers: ballot.answers.map(({ choices, overallProof, blankProof }) => ({
+      choices: choices.map(({ alpha, beta }) => ({ alpha, beta })),
+      individual_proofs: choices.map(({ proofs }) => proofs),
+      overall_proof: overallProof,
+      blank_proof: blankProof[0],
+    })),
+  }
+  const signed = { hash: base64(hash(JSON.stringify(unsigned))), proof: ballot.signature }
+  return JSON.stringify({ ...unsigned, signature: signed })
+}

@@ -1,0 +1,110 @@
+/**
+ * A second verifier: from the bytes of a genesis file to the certified result of one election.
+ *
+ * It was written from docs/protocol.md and the text of the Belenios specification 3.1, without the product's source,
+ * and imports only `@noble/*`. It shows that the page is enough for another implementation. Change it only after the
+ * page, and from the page. It is slow, and has no limits on the size of its input.
+ *
+ * It refuses elections that were drafted before protocol version 4, and those with tickets. It does not check:
+ * - the execution of blocks: times, phases, deadlines, turns, limits on parties, evidence and governance. The
+ *   certificates vouch for these, and for the changes of validators, however old the validators' keys are;
+ * - that the head is recent, or that it got every block of the election. A missing block shows only if the record
+ *   needs one of its transactions;
+ * - that the administrator, registrars and trustees hold their offices in the network;
+ * - the encrypted shares and complaints of the ceremony, and that its transactions have the certified messages;
+ * - the proofs of ballots that were left out, the record's counters, and its roots of ids, strikes and rankings;
+ * - that paper totals fit the questions and the roll;
+ * - exchanges of credentials, polls, receipts, the file of factor proofs, and counting methods for rankings.
+ */
+import { agreedTotals, checkDraftAndRoll, checkTrusteesActs, struckOff } from './acts.ts'
+import { openArchive } from './archive.ts'
+import { type Ballot, checkBallot } from './ballots.ts'
+import { ascends, demand, type Hex, hash, ZEROS } from './basics.ts'
+import { certifiedTransactions, followChain, provedElection } from './chain.ts'
+import { type Counted, checkOutcome, type Inputs, type Result } from './outcome.ts'
+import type { PaperTotals } from './record.ts'
+import { checkSetup } from './setup.ts'
+import { byteList, bytes, container, list, uint } from './ssz.ts'
+import { ballotJson, signedActs } from './transactions.ts'
+
+/** The genesis file, which the reader trusts, and what any peer has answered ("Requests"). */
+export interface Evidence {
+  readonly genesis: Uint8Array
+  readonly uuid: string
+  /** The chunks of `light`, from the genesis on. */
+  readonly light: readonly Uint8Array[]
+  /** The first chunk of `archive`, and its other chunks joined. */
+  readonly election: Uint8Array
+  readonly archive: Uint8Array
+  /** The chunks of `blocks` for the heights that `acts` names. */
+  readonly blocks: readonly Uint8Array[]
+  /** The chunks of `left-out`. */
+  readonly leftOut: readonly Uint8Array[]
+}
+
+export interface Verdict {
+  readonly networkId: Hex
+  readonly result: Result
+  readonly paper: PaperTotals | undefined
+}
+
+const TALLIED = 4
+const STRUCK_OFF = 'ff'.repeat(32)
+const LEFT_OUT = container({ position: uint(8), transaction: byteList(2 ** 18) })
+
+/** Checks that the board has every certified ballot except those of struck-off voters, and returns those that count. */
+function checkBoard(inputs: Inputs, struck: ReadonlySet<Hex>, chunks: readonly Uint8Array[]): Counted[] {
+  const { election, record, archive } = inputs
+  const weights = new Map(election.roll.map(({ credential, weight }) => [credential, weight]))
+  const board = archive.payloads('Ballot').map((id) => ({ id, ballot: archive.read<Ballot>(id) }))
+  const counting = new Map<Hex, Hex>()
+  for (const { id, ballot } of board) {
+    demand(weights.has(ballot.credential), "a ballot's credential is not on the roll")
+    demand(!struck.has(ballot.credential), 'the board has a ballot of a voter who is struck off')
+    counting.set(ballot.credential, id)
+  }
+  const ids = board.map(({ id }) => id)
+  const leftOut = chunks.map(LEFT_OUT.decode)
+  demand(ascends(leftOut.map(({ position }) => position)), 'the ballots that were left out do not ascend')
+  for (const { position, transaction } of leftOut) {
+    const json = ballotJson(transaction)
+    demand(struck.has(JSON.parse(json).credential), 'a ballot was left out, but its voter is not struck off')
+    ids.splice(position, 0, hash(json))
+  }
+  demand(new Set(ids).size === ids.length, 'a ballot is on the board twice')
+  demand(
+    ids.length === record.ballots && list(bytes(32), 2 ** 30).root(ids) === record.ballotsRoot,
+    'the ballots are not the certified ones',
+  )
+  const places = election.roll.map(({ credential }) =>
+    struck.has(credential) ? STRUCK_OFF : (counting.get(credential) ?? ZEROS),
+  )
+  demand(list(bytes(32), 2 ** 20).root(places) === record.countingRoot, 'the record counts other ballots')
+  return board.flatMap(({ id, ballot }) => {
+    const ciphertexts = checkBallot(election, id, ballot)
+    return counting.get(ballot.credential) === id
+      ? [{ weight: weights.get(ballot.credential)!, ciphertexts }]
+      : []
+  })
+}
+
+/** Returns the result that the evidence proves. Throws a `Refusal`, or any error for JSON of another shape. */
+export function verify(evidence: Evidence): Verdict {
+  const chain = followChain(evidence.genesis, evidence.light)
+  const { networkId } = chain
+  const { record, ceremony } = provedElection(chain, evidence.election)
+  demand(record.draft.uuid === evidence.uuid, 'the record is of another election')
+  demand(record.safeguards[0]?.draftedAt, 'the election is older than protocol version 4')
+  demand(record.tickets.length === 0, 'the election has tickets')
+  demand(record.phase === TALLIED, 'the election has no result')
+  const archive = openArchive(evidence.archive, record.board[0])
+
+  const acts = signedActs(networkId, record, certifiedTransactions(chain, evidence.blocks))
+  checkDraftAndRoll(record, acts)
+  const paper = agreedTotals(record, acts)
+  const election = checkSetup({ networkId, record, ceremony }, archive)
+  const inputs = { election, record, archive }
+  const result = checkOutcome(inputs, checkBoard(inputs, struckOff(record, acts), evidence.leftOut))
+  checkTrusteesActs(record, election, acts)
+  return { networkId, result, paper }
+}

@@ -14,18 +14,22 @@ export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]):
   demandSame(drafts, [DRAFT.root(record.draft)], 'the administrator did not sign the draft')
   const { registrars, registrarThreshold } = record.draft
   const [rollSteps, signatureSteps] = [registrars.map(() => 0), registrars.map(() => 0)]
-  const rolls = new Map<number, { hash: Hex; signers: Set<number> }>()
-  for (const { kind, author, step, rollHash } of acts) {
+  const rolls = new Map<number, { hash: Hex; missing: number; signers: Set<number> }>()
+  for (const { kind, author, step, rollHash, count } of acts) {
     const registrar = registrars.indexOf(author)
     const own = rolls.get(registrar)
-    if (kind === 3 && own?.hash === rollHash) demand(step === rollSteps[registrar]! - 1, WRONG_STEP)
-    else if (kind === 3) {
+    if (kind === 3 && own && own.hash === rollHash) {
+      demand(step === rollSteps[registrar]! - 1, WRONG_STEP)
+      own.missing--
+    } else if (kind === 3) {
       demand(step === rollSteps[registrar]!++, WRONG_STEP)
       if (own) for (const each of new Set([registrar, ...own.signers])) signatureSteps[each]!++
-      rolls.set(registrar, { hash: rollHash!, signers: new Set() })
+      rolls.set(registrar, { hash: rollHash!, missing: count! - 1, signers: new Set() })
     } else if (kind === 4) {
       demand(step === signatureSteps[registrar], WRONG_STEP)
-      for (const roll of rolls.values()) if (roll.hash === rollHash) roll.signers.add(registrar)
+      const roll = [...rolls.values()].find(({ hash, missing }) => hash === rollHash && missing === 0)
+      demand(roll, 'a registrar signed a roll that is not complete')
+      roll.signers.add(registrar)
     }
   }
   demand(
@@ -77,7 +81,7 @@ export function agreedTotals(record: ElectionRecord, acts: readonly Act[]): Pape
   let used = new Map<Hex, Act>()
   let agreed: PaperTotals | undefined
   for (const act of ofKind(acts, 17)) {
-    demand(act.number! > (last.get(act.author)?.number ?? -1), 'paper totals are stale')
+    demand(act.number! > (last.get(act.author)?.number ?? 0), 'paper totals are stale')
     last.set(act.author, act)
     const agreeing = [...last.values()].filter(
       (each) => used.get(each.author) !== each && isSame(each.totals, act.totals),

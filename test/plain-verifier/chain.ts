@@ -1,7 +1,8 @@
 /** From the genesis file to certified headers, blocks and an election's record ("Blocks", "On the wire"). */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { hexToBytes } from '@noble/hashes/utils.js'
-import { ascends, demand, type Hex, hash, hashHex, hexOf, littleEndian, textOf } from './basics.ts'
+import { ascends, demand, type Hex, hash, hashHex, hexOf, littleEndian, reversed, textOf } from './basics.ts'
+import { onCurve } from './group.ts'
 import { CEREMONY, type Ceremony, type ElectionRecord, RECORD } from './record.ts'
 import { byteList, bytes, container, list, uint } from './ssz.ts'
 
@@ -43,9 +44,14 @@ const ELECTION_PROOF = container({
   absence: list(byteList(2 ** 16), 1),
 })
 
-/** Verifies an Ed25519 signature by the strict rule of RFC 8032. */
-export const isSigned = (signature: Hex, message: Hex, key: Hex): boolean =>
-  ed25519.verify(hexToBytes(signature), hexToBytes(message), hexToBytes(key), { zip215: false })
+/** Verifies an Ed25519 signature. With the key and R in the subgroup, noble's equation with the cofactor is ours. */
+export function isSigned(signature: Hex, message: Hex, key: Hex): boolean {
+  const points = [key, signature.slice(0, 64)].map((digits) => onCurve(reversed(digits)))
+  return (
+    points.every((each) => each?.isTorsionFree() && !each.is0()) &&
+    ed25519.verify(hexToBytes(signature), hexToBytes(message), hexToBytes(key), { zip215: false })
+  )
+}
 
 function certifiedHeader(chain: Chain, head: { header: Uint8Array; certificate: Uint8Array }) {
   const type = head.header.length === HEADER.size ? HEADER : OLD_HEADER

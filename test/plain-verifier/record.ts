@@ -56,7 +56,6 @@ export interface ElectionRecord {
   readonly tally: List<Hex>
   readonly result: List<List<List<number>>>
   readonly mixing: List<{ shuffles: List<{ owner: number; hash: Hex; signature: Hex }>; votes: List<Hex> }>
-  readonly tickets: List<unknown>
   readonly safeguards: List<{
     draftedAt: number
     rollSteps: List<number>
@@ -182,8 +181,8 @@ const recordFields = {
   reason: optional(text(2048)),
   paper: optional(paper),
   mixing: optional(mixing),
-  // Only the empty list decodes, and it has the root of every empty list of at most one container.
-  tickets: list(byteList(0), 1),
+  // Not decoded, because only the empty list is accepted. Its root does not depend on the type of its element.
+  tickets: optional(byteList(2 ** 25)),
   safeguards: optional(safeguards),
 }
 
@@ -193,7 +192,9 @@ export const RECORD: Type<ElectionRecord> = {
   decode(encoded) {
     const hasAllFields = u32.decode(encoded.subarray(0, 4)) === fixedLength(Object.values(recordFields))
     demand(hasAllFields, 'the election is older than protocol version 4')
-    return container(recordFields).decode(encoded)
+    const record = container(recordFields).decode(encoded)
+    demand(record.tickets.length === 0, 'the election has tickets')
+    return record
   },
 } as Type<ElectionRecord>
 

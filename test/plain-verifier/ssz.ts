@@ -156,7 +156,7 @@ export const pair = <T>(element: Type<T>): Type<readonly T[]> => ({
 })
 
 /** A container of the first `count` fields, by default of all. */
-export function container<T>(fields: Fields<T>, count = Infinity): Type<T> {
+export function container<T>(fields: Fields<T>, count: number = Infinity): Type<T> {
   const entries = Object.entries<Type<unknown>>(fields).slice(0, count)
   const types = entries.map(([, type]) => type)
   return {

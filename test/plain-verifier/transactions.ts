@@ -23,6 +23,7 @@ export interface Act {
   readonly rollHash?: Hex
   readonly hash?: Hex
   readonly index?: number
+  readonly count?: number
   readonly credentials?: readonly Hex[]
   readonly number?: number
   readonly totals?: PaperTotals

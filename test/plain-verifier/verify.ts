@@ -56,12 +56,15 @@ const LEFT_OUT = container({ position: uint(8), transaction: byteList(2 ** 18) }
 function checkBoard(inputs: Inputs, struck: ReadonlySet<Hex>, chunks: readonly Uint8Array[]): Counted[] {
   const { election, record, archive } = inputs
   const weights = new Map(election.roll.map(({ credential, weight }) => [credential, weight]))
-  const board = archive.payloads('Ballot').map((id) => ({ id, ballot: archive.read<Ballot>(id) }))
+  const board = archive.payloads('Ballot').map((id) => {
+    const ballot = archive.read<Ballot>(id)
+    return { id, credential: ballot.credential, ciphertexts: checkBallot(election, id, ballot) }
+  })
   const counting = new Map<Hex, Hex>()
-  for (const { id, ballot } of board) {
-    demand(weights.has(ballot.credential), "a ballot's credential is not on the roll")
-    demand(!struck.has(ballot.credential), 'the board has a ballot of a voter who is struck off')
-    counting.set(ballot.credential, id)
+  for (const { id, credential } of board) {
+    demand(weights.has(credential), "a ballot's credential is not on the roll")
+    demand(!struck.has(credential), 'the board has a ballot of a voter who is struck off')
+    counting.set(credential, id)
   }
   const ids = board.map(({ id }) => id)
   const leftOut = chunks.map(LEFT_OUT.decode)
@@ -80,12 +83,9 @@ function checkBoard(inputs: Inputs, struck: ReadonlySet<Hex>, chunks: readonly U
     struck.has(credential) ? STRUCK_OFF : (counting.get(credential) ?? ZEROS),
   )
   demand(list(bytes(32), 2 ** 20).root(places) === record.countingRoot, 'the record counts other ballots')
-  return board.flatMap(({ id, ballot }) => {
-    const ciphertexts = checkBallot(election, id, ballot)
-    return counting.get(ballot.credential) === id
-      ? [{ weight: weights.get(ballot.credential)!, ciphertexts }]
-      : []
-  })
+  return board
+    .filter(({ id, credential }) => counting.get(credential) === id)
+    .map(({ credential, ciphertexts }) => ({ weight: weights.get(credential)!, ciphertexts }))
 }
 
 /** Returns the result that the evidence proves. Throws a `Refusal`, or any error for JSON of another shape. */
@@ -95,7 +95,6 @@ export function verify(evidence: Evidence): Verdict {
   const { record, ceremony } = provedElection(chain, evidence.election)
   demand(record.draft.uuid === evidence.uuid, 'the record is of another election')
   demand(record.safeguards[0]?.draftedAt, 'the election is older than protocol version 4')
-  demand(record.tickets.length === 0, 'the election has tickets')
   demand(record.phase === TALLIED, 'the election has no result')
   const archive = openArchive(evidence.archive, record.board[0])
 

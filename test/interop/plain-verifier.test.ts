@@ -1,0 +1,342 @@
+/** The plain verifier gets only bytes that the product made. It shares no code with the product. */
+import { strict as assert } from 'node:assert'
+import { concat, toHex, unwrap, utf8 } from '../../base/index.ts'
+import { GENERATOR, hashToScalar, modOrder, pointToHex, sha256 } from '../../crypto/index.ts'
+import { anyDecryptionJson } from '../../election/any/index.ts'
+import { proveFactors } from '../../election/index.ts'
+import {
+  type Block,
+  decodeTransaction,
+  electionCeremony,
+  encodeElectionProof,
+  encodeTransaction,
+  isEncodedBallot,
+  mixedTallyOf,
+  proveElection,
+  type Transaction,
+  transactionsRoot,
+} from '../../ledger/index.ts'
+import { type CertifiedHead, encodeCertifiedBlock } from '../../network/index.ts'
+import { Refusal } from '../plain-verifier/basics.ts'
+import { type Evidence, verify } from '../plain-verifier/verify.ts'
+import { importsOf } from '../support/architecture-rules.ts'
+import { shareOf } from '../support/ceremony-builders.ts'
+import { aCertifiedBlock, certify, flipped, sent } from '../support/certified-peers.ts'
+import { rehashed, unpack } from '../support/election/archive-files.ts'
+import { aFalseDecryption } from '../support/election/false-factors.ts'
+import { anyBeleniosOf, recordOf, secretOf, seededRandom, signed } from '../support/ledger-builders.ts'
+import { answersOf } from '../support/mixing-builders.ts'
+import {
+  anEmptyElection,
+  aRankedElection,
+  aWeightedElection,
+  type Held,
+  withBoard,
+  withRecord,
+} from '../support/plain-evidence.ts'
+import { sourceFiles } from '../support/source-files.ts'
+
+/** Answers to the two questions of the weighted election. */
+const BLANK = [
+  [1, 0, 0],
+  [0, 1],
+]
+const YES = [
+  [0, 1, 0],
+  [1, 0],
+]
+const NO = [
+  [0, 0, 1],
+  [0, 1],
+]
+
+const recordIn = ({ chain, uuid }: Held) => recordOf(chain, uuid)
+const headerOf = ({ chain }: Held) => chain.blocks.at(-1)!.header
+
+function withHead({ chain, uuid, evidence }: Held, head: CertifiedHead): Evidence {
+  return { ...evidence, election: sent({ head, ...proveElection(chain.state, uuid) }, encodeElectionProof) }
+}
+
+/** Replaces the first match in the archive. */
+function withText(
+  held: Held,
+  pattern: RegExp,
+  text: string,
+  changes: Parameters<typeof withBoard>[2] = {},
+): Evidence {
+  const files = unpack(held.evidence.archive)
+  const at = files.findIndex((file) => pattern.test(file.text))
+  return withBoard(held, rehashed(files, at, files[at]!.text.replace(pattern, text)), changes)
+}
+
+/** Drops the first event of a type from the archive. */
+function withoutEvent(held: Held, type: string): Evidence {
+  const files = unpack(held.evidence.archive)
+  const at = files.findIndex(({ text }) => text.includes(`"type":"${type}"`))
+  return withBoard(held, files.toSpliced(at, 1))
+}
+
+/** Changes or drops the transactions of a kind, in blocks that a quorum signs. */
+function withActs<Kind extends Transaction['kind']>(
+  { chain, evidence }: Held,
+  kind: Kind,
+  change: (act: Extract<Transaction, { kind: Kind }>) => readonly Transaction[],
+): Evidence {
+  const blocks = chain.blocks
+    .filter(({ transactions }) => !transactions.every(isEncodedBallot))
+    .map((block): Block => {
+      const transactions = block.transactions
+        .map((bytes) => unwrap(decodeTransaction(bytes)))
+        .flatMap((act) => (act.kind === kind ? change(act as Extract<Transaction, { kind: Kind }>) : [act]))
+        .map(encodeTransaction)
+      return { header: { ...block.header, transactionsRoot: transactionsRoot(transactions) }, transactions }
+    })
+  return { ...evidence, blocks: blocks.map((block) => encodeCertifiedBlock(aCertifiedBlock(chain, block))) }
+}
+
+/** Trustee 2 sends false factors with proofs that Belenios accepts, and the best factor proof that it can make. */
+function withFalseFactors(held: Held): Evidence {
+  const { chain, uuid } = held
+  const { draft, safeguards } = recordIn(held)
+  const [election, tally] = [anyBeleniosOf(chain, uuid), mixedTallyOf(chain.state, uuid)!]
+  const secret = shareOf(draft, electionCeremony(chain.state, uuid)!, 'trustee 2')
+  const decryption = aFalseDecryption(election, tally, secret, seededRandom('false factors'))
+  const proof = proveFactors(election, tally, decryption.factors, secret, seededRandom('proof'))
+  const factorProofs = safeguards!.factorProofs.with(0, { owner: 2, proof })
+  return withText(held, /^\{"decryption_factors".*/, anyDecryptionJson(draft.questions, decryption), {
+    safeguards: { ...safeguards!, factorProofs },
+  })
+}
+
+/** Voter 0 signs its first ballot after a change of the first response in one of its proofs. */
+function withFalseProof(held: Held, proof: string): Evidence {
+  const files = unpack(held.evidence.archive)
+  const at = files.findIndex(({ text }) => text.startsWith('{"election_uuid"'))
+  const changed = files[at]!.text.replace(
+    new RegExp(`("${proof}":.*?"response":\\[?")\\d+`),
+    (_, head) => `${head}1`,
+  )
+  const { signature: _, ...unsigned } = JSON.parse(changed)
+  const hash = Buffer.from(sha256(utf8(JSON.stringify(unsigned))))
+    .toString('base64')
+    .replaceAll('=', '')
+  const challenge = hashToScalar(`sig|${hash}|${pointToHex(GENERATOR)}`)
+  const response = modOrder(1n - secretOf(0) * challenge)
+  const signature = { hash, proof: { challenge: `${challenge}`, response: `${response}` } }
+  return withBoard(held, rehashed(files, at, JSON.stringify({ ...unsigned, signature })))
+}
+
+const falseProofs = (...proofs: readonly string[]): readonly Falsification[] =>
+  proofs.map((proof) => [
+    `a signed ballot with a false ${proof}`,
+    (h) => withFalseProof(h, proof),
+    /answer has a false proof/,
+  ])
+
+type Falsification = readonly [what: string, falsify: (held: Held) => Evidence, refusal: RegExp]
+
+const OF_WEIGHTED: readonly Falsification[] = [
+  [
+    'another genesis file',
+    ({ evidence }) => ({ ...evidence, genesis: concat(evidence.genesis, utf8(' ')) }),
+    /another network/,
+  ],
+  ['too few signatures', (h) => withHead(h, certify(h.chain, headerOf(h), [0, 1])), /too few signatures/],
+  [
+    'a false signature of a validator',
+    (h) => {
+      const head = certify(h.chain, headerOf(h))
+      return withHead(h, { ...head, certificate: flipped(head.certificate, head.certificate.length - 20) })
+    },
+    /certificate has a false signature/,
+  ],
+  [
+    'validators that no block announced',
+    ({ evidence }) => ({ ...evidence, light: [] }),
+    /no block announced/,
+  ],
+  [
+    'other next validators',
+    ({ evidence }) => ({ ...evidence, light: [flipped(evidence.light[0]!)] }),
+    /next validators are not certified/,
+  ],
+  [
+    'a record that is not in the state',
+    (h) => withHead(h, certify(h.chain, h.chain.blocks.at(-2)!.header)),
+    /not in the certified state/,
+  ],
+  [
+    'the record of another election',
+    ({ evidence }) => ({ ...evidence, uuid: 'other' }),
+    /of another election/,
+  ],
+  [
+    'an archive that is not certified',
+    (h) => ({ ...h.evidence, archive: withoutEvent(h, 'Ballot').archive }),
+    /does not end at the certified head/,
+  ],
+  [
+    'a draft that the administrator did not sign',
+    (h) => withRecord(h, { draft: { ...recordIn(h).draft, name: 'Other' } }),
+    /did not sign the draft/,
+  ],
+  ['a roll without signatures', (h) => withActs(h, 'rollSignature', () => []), /too few registrars signed/],
+  [
+    'a false signature of a registrar',
+    (h) => withActs(h, 'rollStrike', (act) => [{ ...act, signature: flipped(act.signature, 40) }]),
+    /transaction has a false signature/,
+  ],
+  ['another weight', (h) => withText(h, /,3"/, ',4"'), /another roll/],
+  ['another question', (h) => withText(h, /"Yes","No"/, '"No","Yes"'), /another election than the draft/],
+  ['another threshold', (h) => withText(h, /"threshold":2/, '"threshold":1'), /another threshold/],
+  ...falseProofs('individual_proofs', 'overall_proof', 'blank_proof'),
+  [
+    'a false signature of a voter',
+    (h) => withText(h, /(^\{"election_uuid".*"response":")\d+/, '$11'),
+    /ballot has a false signature/,
+  ],
+  ['a missing ballot', (h) => withoutEvent(h, 'Ballot'), /not the certified ones/],
+  [
+    'a hidden ballot of a voter on paper',
+    ({ evidence }) => ({ ...evidence, leftOut: [] }),
+    /not the certified ones/,
+  ],
+  ['a ballot left out without a strike', (h) => withActs(h, 'rollStrike', () => []), /not struck off/],
+  ['paper totals that no registrar stated', (h) => withActs(h, 'paperTotals', () => []), /did not agree/],
+  ['another tally', (h) => withText(h, /"total_weight":\d+/, '"total_weight":9'), /not that of the ballots/],
+  ['a missing decryption', (h) => withoutEvent(h, 'PartialDecryption'), /other trustees must decrypt/],
+  [
+    'a missing factor proof',
+    (h) => withRecord(h, { safeguards: { ...recordIn(h).safeguards!, factorProofs: [] } }),
+    /trustee 4 has no factor proof/,
+  ],
+  [
+    'another result',
+    (h) =>
+      withText(h, /^\{"result".*/, '{"result":[[5,2,0],[0,7]]}', {
+        result: [
+          [5n, 2n, 0n],
+          [0n, 7n],
+        ],
+      }),
+    /not the decrypted tally/,
+  ],
+  [
+    'another result in the record',
+    (h) =>
+      withRecord(h, {
+        result: [
+          [5n, 2n, 0n],
+          [0n, 7n],
+        ],
+      }),
+    /record has another result/,
+  ],
+]
+
+const OF_RANKED: readonly Falsification[] = [
+  [
+    'a transaction that is sent again',
+    (h) => withActs(h, 'mixingPart', (act) => [act, act]),
+    /accepted twice/,
+  ],
+  [
+    'a signature for another step',
+    (h) =>
+      withActs(h, 'rollSignature', (act) => {
+        const { signature: _, ...body } = act
+        return [act.step ? act : signed(h.chain.networkId, { ...body, step: 5 }, 'registrar 2')]
+      }),
+    /another step/,
+  ],
+  ...falseProofs('overall_proof', 'list_proofs', 'nonzero_proof', 'proof'),
+  ['a missing shuffle', (h) => withoutEvent(h, 'Shuffle'), /other trustees must shuffle/],
+  [
+    'a false shuffle',
+    (h) => withText(h, /^(\{"ciphertexts":\[\[)(\{.*?\}),\{.*?\}/, '$1$2,$2'),
+    /shuffle has a false proof/,
+  ],
+  ['false factors with valid Belenios proofs', withFalseFactors, /trustee 2 has a false factor proof/],
+  ['another ranking', (h) => withText(h, /^(\{"result".*)\d\]\]\]\}/, '$19]]]}'), /not the decrypted tally/],
+]
+
+function itRefuses(falsifications: readonly Falsification[], held: () => Held): void {
+  for (const [what, falsify, refusal] of falsifications)
+    it(`refuses ${what}`, () => {
+      const evidence = falsify(held())
+      assert.throws(
+        () => verify(evidence),
+        (error) => error instanceof Refusal && refusal.test(error.message),
+      )
+    })
+}
+
+describe('the plain verifier', function () {
+  this.timeout(120_000)
+
+  it('imports only @noble/* and its own files', () => {
+    const specifiers = sourceFiles(['test/plain-verifier'])
+      .flatMap(importsOf)
+      .map(({ specifier }) => specifier)
+    assert.ok(specifiers.length > 0)
+    assert.deepEqual(
+      specifiers.filter((specifier) => !/^(@noble\/[\w/-]+\.js|\.\/[\w-]+\.ts)$/.test(specifier)),
+      [],
+    )
+  })
+
+  describe('with a weighted election, paper and a change of validators', () => {
+    let held: Held
+    before(async () => {
+      const votes = [
+        { voter: 0, answers: YES },
+        { voter: 3, answers: NO },
+        { voter: 2, answers: BLANK },
+        { voter: 0, answers: NO },
+      ]
+      held = await aWeightedElection([2n, 3n, 5n, 7n, 11n], votes, [3])
+    })
+
+    it('reaches the result that was counted in the clear', () => {
+      assert.deepEqual(verify(held.evidence), {
+        networkId: toHex(held.chain.networkId),
+        result: [
+          [5, 0, 2],
+          [0, 7],
+        ],
+        paper: {
+          ballots: 1,
+          counts: [
+            [0, 7, 0],
+            [7, 0],
+          ],
+        },
+      })
+    })
+
+    itRefuses(OF_WEIGHTED, () => held)
+  })
+
+  describe('with lists and rankings', () => {
+    let held: Held
+    before(async () => {
+      held = await aRankedElection([0, 2, 1], [2])
+    })
+
+    it('reaches the result that was counted in the clear', () => {
+      const [lists, rankings] = verify(held.evidence).result
+      assert.deepEqual(lists, [
+        [1, 1, 0],
+        [1, 1],
+      ])
+      assert.deepEqual(rankings!.toSorted(), [answersOf(0)[2], answersOf(1)[2]].sort())
+    })
+
+    it('reaches the result of an election without ballots', async () => {
+      const { evidence } = await anEmptyElection()
+      assert.deepEqual(verify(evidence).result.flat(2), [0, 0, 0, 0, 0])
+    })
+
+    itRefuses(OF_RANKED, () => held)
+  })
+})

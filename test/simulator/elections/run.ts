@@ -18,7 +18,7 @@ import { startVoters } from './parties/voters.ts'
 import { planOf } from './plan.ts'
 import { TRICKS } from './tricks/index.ts'
 import type { Checker, Final, Outcome, Plan } from './types.ts'
-import { genesisOf, VERSION } from './world/cast.ts'
+import { genesisOf, VERSION, WAITING_MS } from './world/cast.ts'
 import { contestsOf } from './world/contests.ts'
 import { withRemembered } from './world/remembered.ts'
 import { electionsIn, openSite } from './world/site.ts'
@@ -28,8 +28,6 @@ const PARTIES = [startAdministrator, startValidators, startRegistrars, startTrus
 
 /** How long a block takes while honest parties are at work. */
 const BUSY_MS = 1000
-/** How long it takes while an election waits for a trustee: the most that counts for deadlines. */
-const WAITING_MS = 4000
 /** After so many blocks in which no honest party has anything to do, time jumps to the next opening or closing. */
 const IDLE_BLOCKS = 2
 /** How long after its closing an election must have ended. */

@@ -1,5 +1,6 @@
 /** The registrars publish and sign rolls with the functions of `office/`, strike off voters on paper, and state the paper count. */
-import { equalBytes, fromHex, toHex } from '../../../../base/index.ts'
+import { equalBytes, fromHex, ok, refuse, toHex } from '../../../../base/index.ts'
+import type { Client } from '../../../../client/index.ts'
 import { checkLines } from '../../../../desk/polling/checked.ts'
 import { TEXTS } from '../../../../desk/texts/en.ts'
 import {
@@ -9,7 +10,13 @@ import {
   publicCredentialsJson,
   type RollEntry,
 } from '../../../../election/index.ts'
-import { agreedTotals, splitStrikes, splitTicketStrikes } from '../../../../ledger/index.ts'
+import {
+  agreedTotals,
+  type ElectionRecord,
+  splitStrikes,
+  splitTicketStrikes,
+  type Transaction,
+} from '../../../../ledger/index.ts'
 import { OfficeError } from '../../../../office/error.ts'
 import { writeExchangedRoll } from '../../../../office/exchange/roll.ts'
 import { checkRoll, publishRoll, type RollFile, signRoll } from '../../../../office/voters/roll.ts'
@@ -18,11 +25,12 @@ import type { Dice } from '../../types.ts'
 import type { Contest, Step } from '../types.ts'
 import { ABSTAINER, REGISTRARS, VOTERS } from '../world/cast.ts'
 import { atOffice, listOf } from '../world/office.ts'
+import { NODE } from '../world/site.ts'
 import type { World } from '../world/world.ts'
 import { enrolledRoll } from './desks.ts'
 
 /** How long a registrar waits for a transaction to become final, in seconds. */
-const TIMEOUT_S = 6
+const TIMEOUT_S = 3
 /** How many blocks a registrar leaves to the one before it. */
 const TURN_BLOCKS = 2
 
@@ -101,7 +109,7 @@ async function bringRoll(
   uuid: string,
   roll: RollFile,
 ): Promise<void> {
-  const connection = { client: world.client, trust: world.site }
+  const connection = { client: clientFor(world, name), trust: world.site }
   const pen = { publicKey: keyOf(name), privateKey: privateKeyOf(name) }
   const publish = (one: RollFile): Promise<void> =>
     publishRoll(connection, uuid, one, pen, TIMEOUT_S, () => undefined)
@@ -119,6 +127,26 @@ async function bringRoll(
       await unlessRefused(signRoll(connection, uuid, roll, pen, TIMEOUT_S))
     if (world.height === height) await world.nextBlock()
   }
+}
+
+/** Returns the part of a client that `publishRoll` and `signRoll` use. It reads the state without proofs, which saves time. */
+function clientFor(world: World, name: string): Client {
+  const read = (uuid: string) => ({
+    ...world.election(uuid)!,
+    height: world.height,
+    time: world.state.head.time,
+  })
+  const methods = {
+    election: async (uuid: string) => ok(read(uuid)),
+    submit: async (all: readonly Transaction[]) =>
+      ok([{ peer: NODE, outcomes: await Promise.all(all.map((one) => world.send(name, one))) }]),
+    waitFor: async (uuid: string, isDone: (record: ElectionRecord) => boolean, timeoutMs: number) => {
+      const deadline = world.clock.now() + timeoutMs
+      await world.until(() => isDone(read(uuid).record) || world.clock.now() >= deadline)
+      return isDone(read(uuid).record) ? ok(read(uuid)) : refuse('timeout', 'it is not final in time')
+    },
+  }
+  return methods as unknown as Client
 }
 
 async function unlessRefused(work: Promise<unknown>): Promise<void> {

@@ -1,16 +1,19 @@
+import { createDice } from '../../dice.ts'
 import { aBallotOf } from '../parties/voters.ts'
 import type { Trick } from '../types.ts'
 import { answersTo } from '../world/contests.ts'
 
-const BALLOTS = 10
+const BALLOTS = 8
 const FIRST_NUMBER = 100
 
 export const ballotFlood: Trick = {
   describe: 'casts ballot after ballot',
   roles: ['voter'],
-  play: ({ world, party, dice, tried }) => {
+  play: ({ world, party, tried }) => {
     const { draft, people } = world.contests.find((one) => one.people.some(({ name }) => name === party))!
     const person = people.find(({ name }) => name === party)!
+    // The same ballots in every run, so that a process makes them once.
+    const dice = createDice('ballot flood')
     let cast = 0
     return {
       step: async () => {

@@ -1,5 +1,6 @@
 import { identified, type Transaction } from '../../../../ledger/index.ts'
 import type { Trick } from '../types.ts'
+import { WAITING_MS } from '../world/cast.ts'
 
 export const late: Trick = {
   describe: 'holds transactions back for some blocks, or until about their deadline',
@@ -13,7 +14,7 @@ export const late: Trick = {
       const { record, ceremony } = ('uuid' in transaction && world.election(transaction.uuid)) || {}
       const deadline = record?.mixing?.deadline || ceremony?.deadline
       return deadline && dice.chance(0.4)
-        ? deadline - dice.pick([8000, 4000, 1])
+        ? deadline - WAITING_MS * dice.between(0, 2)
         : world.clock.now() + dice.pick([0, 1000, 3000, 10_000])
     }
     return {

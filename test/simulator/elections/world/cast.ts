@@ -1,10 +1,9 @@
 /** The parties of every run, and their keys. All runs have the same ones, so that they can share computations (`remembered.ts`). */
-import { toHex } from '../../../../base/index.ts'
 import { sign } from '../../../../crypto/index.ts'
 import type { Genesis, Transaction, Unsigned } from '../../../../ledger/index.ts'
 import { signingBytes } from '../../../../ledger/transaction-ssz.ts'
 import { trusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
-import { aGenesis, keyOf, privateKeyOf } from '../../../support/ledger-builders.ts'
+import { aGenesis, privateKeyOf } from '../../../support/ledger-builders.ts'
 import { seedOf, trusteeNamed } from '../../../support/trustees/material.ts'
 import type { TrusteeSet } from '../types.ts'
 
@@ -35,21 +34,19 @@ export const TRUSTEE_SETS: Readonly<
 /** The protocol version under which parties cheat. */
 export const VERSION = 4
 
+/** A long heartbeat lets a deadline pass in few blocks. */
+const TIMING = { heartbeatMs: 10_000, roundTimeoutMs: 1000 }
+/** How long a block takes while an election waits for a trustee: the most that counts for deadlines. */
+export const WAITING_MS: number = TIMING.heartbeatMs + TIMING.roundTimeoutMs
+
 export function genesisOf(protocolVersion: number): Genesis {
   const trustees = TRUSTEES.map(trusteeNamed)
-  return aGenesis({ validators: VALIDATORS.length, noticeBlocks: 2, trustees, protocolVersion })
+  const genesis = aGenesis({ validators: VALIDATORS.length, noticeBlocks: 2, trustees, protocolVersion })
+  return { ...genesis, parameters: { ...genesis.parameters, ...TIMING } }
 }
 
 /** Signs any body with the key of a party, also if it names another author. Throws if the body has no encoding. */
 export function signedBy(networkId: Uint8Array, name: string, body: Unsigned<Transaction>): Transaction {
   const key = TRUSTEES.includes(name) ? trusteeSigningKey(seedOf(name)) : privateKeyOf(name)
   return { ...body, signature: sign(signingBytes(networkId, body), key) }
-}
-
-/** Returns the name of the registrar or trustee that a transaction names as its author. */
-export function authorNamed(transaction: Transaction): string | undefined {
-  if ('registrar' in transaction)
-    return REGISTRARS.find((name) => toHex(keyOf(name)) === toHex(transaction.registrar))
-  if (!('trustee' in transaction)) return undefined
-  return TRUSTEES.find((name) => toHex(trusteeNamed(name).publicKey) === toHex(transaction.trustee))
 }

@@ -17,7 +17,7 @@ import type { Answers, Contest, Kind, Person, Plan } from '../types.ts'
 import { ADMINISTRATOR, TRUSTEE_SETS, VOTERS } from './cast.ts'
 
 /** How long a ceremony may take. A member can use up four fifths of it, and a second attempt still fits. */
-const CEREMONY_MS = 240_000
+const CEREMONY_MS = 300_000
 const OPEN_MS = 30_000
 /** How long trustees and registrars have between an exchange and its election. */
 const EXCHANGE_MS = 120_000

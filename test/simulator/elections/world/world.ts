@@ -1,11 +1,9 @@
 /** What the parties of a run share: the time, the node, and the way from a party to the node's pool. */
 import { createHash } from 'node:crypto'
-import { unwrap } from '../../../../base/index.ts'
 import { createReader } from '../../../../client/connect.ts'
 import { type Client, clientOf, type ElectionWithCeremony } from '../../../../client/index.ts'
 import {
   type Decoded,
-  decodeTransaction,
   type ElectionRecord,
   electionCeremony,
   electionRecord,
@@ -15,12 +13,7 @@ import {
   type Transaction,
   type Unsigned,
 } from '../../../../ledger/index.ts'
-import {
-  type Answerer,
-  decodeTransactionBatch,
-  encodeOutcomes,
-  type SubmitOutcome,
-} from '../../../../network/index.ts'
+import type { SubmitOutcome } from '../../../../network/index.ts'
 import type { Clock } from '../../../../node/index.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { seededRandom } from '../../../support/parties.ts'
@@ -36,11 +29,13 @@ import type {
   Truth,
   Violation,
 } from '../types.ts'
-import { authorNamed, signedBy, VERSION } from './cast.ts'
+import { signedBy, VERSION } from './cast.ts'
 import { NODE, type Site, transportTo } from './site.ts'
 
 /** A party sends a transaction again after so many blocks without it. */
 const RESEND_BLOCKS = 3
+/** The answers of the pool after which a transaction may soon be final. */
+const HOPEFUL: readonly string[] = ['accepted', 'known', 'busy']
 const SWALLOWED: SubmitOutcome = { code: 'accepted', detail: '' }
 
 export class World implements Truth {
@@ -56,7 +51,7 @@ export class World implements Truth {
   readonly seen: Map<string, Decoded> = new Map()
   /** What a quorum shows to a trustee in place of the chain, by the trustee's name. */
   readonly madeUp: Map<string, Partial<TrusteeBoard>> = new Map()
-  /** The product's client. What it submits goes through {@link send}. */
+  /** The product's client, for trustees without a validator. */
   readonly client: Client
   readonly handedOver: HandedOver = {}
   violation: Violation | undefined
@@ -81,7 +76,7 @@ export class World implements Truth {
       ({ name, publicKey }) => [name, Buffer.from(publicKey).toString('hex')] as const,
     )
     this.institutions = new Map(named)
-    const transport = transportTo((...request) => this.#answer(...request))
+    const transport = transportTo(site.answer)
     const dependencies = {
       transport,
       random: seededRandom('client'),
@@ -169,9 +164,10 @@ export class World implements Truth {
   /** Sends a transaction from time to time, until it is final or not needed any more. Returns whether it is final. */
   async insist(by: string, transaction: Transaction, isNeeded: () => boolean): Promise<boolean> {
     const { id } = identified(transaction)
+    let code = ''
     for (let blocks = 0; !this.site.final.has(id) && isNeeded(); blocks++) {
-      if (blocks % RESEND_BLOCKS === 0) await this.send(by, transaction)
-      if (!this.isFaulty(by)) this.stayAwake()
+      if (blocks % RESEND_BLOCKS === 0) code = (await this.send(by, transaction)).code
+      if (!this.isFaulty(by) && HOPEFUL.includes(code)) this.stayAwake()
       await this.nextBlock()
     }
     return this.site.final.has(id)
@@ -219,16 +215,6 @@ export class World implements Truth {
 
   #see(decoded: Decoded): void {
     this.seen.set(decoded.id, decoded)
-  }
-
-  async *#answer(...[protocol, from, request, signal]: Parameters<Answerer>): ReturnType<Answerer> {
-    if (protocol !== 'submit') return yield* this.site.answer(protocol, from, request, signal)
-    const outcomes: SubmitOutcome[] = []
-    for (const { bytes } of unwrap(decodeTransactionBatch(request))) {
-      const transaction = unwrap(decodeTransaction(bytes))
-      outcomes.push(await this.send(authorNamed(transaction) ?? 'stranger', transaction))
-    }
-    yield encodeOutcomes(outcomes)
   }
 }
 

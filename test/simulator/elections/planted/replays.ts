@@ -8,7 +8,7 @@ export const REPLAYS: readonly PlantedBug[] = [
     edits: [{ file: 'ledger/check.ts', find: 'if (!stepped.ok) return stepped', replace: '' }],
     convictedBy: ['once'],
     profile: 'replay',
-    seeds: { from: 1, count: 60 },
+    seeds: { from: 1, count: 150 },
   },
   {
     name: 'mixing-parts-replayed',
@@ -20,9 +20,9 @@ export const REPLAYS: readonly PlantedBug[] = [
         replace: 'return checkContent(election, part)',
       },
     ],
-    convictedBy: ['once', 'blame'],
-    profile: 'replay',
-    seeds: { from: 1, count: 200 },
+    convictedBy: ['once'],
+    profile: 'stale-shuffle',
+    seeds: { from: 1, count: 20 },
   },
   {
     name: 'motion-replayed',
@@ -30,6 +30,6 @@ export const REPLAYS: readonly PlantedBug[] = [
     edits: [{ file: 'ledger/governance.ts', find: 'if (!step.ok) return step', replace: '' }],
     convictedBy: ['once'],
     profile: 'replay',
-    seeds: { from: 1, count: 60 },
+    seeds: { from: 1, count: 150 },
   },
 ]

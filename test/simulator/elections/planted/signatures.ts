@@ -30,7 +30,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
         replace: 'false',
       },
     ],
-    convictedBy: ['result'],
+    convictedBy: ['result', 'inclusion'],
     profile: 'false-strike',
     seeds: SEEDS,
   },

@@ -19,6 +19,7 @@ import { proposer } from './proposer.ts'
 import { replay } from './replay.ts'
 import { secondCeremony } from './second-ceremony.ts'
 import { silent } from './silent.ts'
+import { staleShuffle } from './stale-shuffle.ts'
 import { tamper } from './tamper.ts'
 import { withdrawnRoll } from './withdrawn-roll.ts'
 
@@ -35,6 +36,7 @@ export const TRICKS: Readonly<Record<string, Trick>> = {
   'false-name': falseName,
   'other-totals': otherTotals,
   'bad-share': badShare,
+  'stale-shuffle': staleShuffle,
   'false-factor': falseFactor,
   'draft-flood': draftFlood,
   'long-list': longList,

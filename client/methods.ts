@@ -10,7 +10,7 @@ export {
   readVoter as voter,
 } from './questions/ballots.ts'
 export { readGrowth as extends, readTurnout as turnout } from './questions/boards.ts'
-export { readCustody as custody } from './questions/custody.ts'
+export { askCustody as custody } from './questions/custody.ts'
 export { listElections as elections, waitFor } from './questions/elections.ts'
 export { readExchanges as exchanges } from './questions/exchanges.ts'
 export {

@@ -97,7 +97,7 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
       void loadKernels()
       return electionOf(known)
     },
-    custody: async (uuid) => (await loaded(import('./questions/custody.ts'))).readCustody(reader(), uuid),
+    custody: async (uuid) => (await loaded(import('./questions/custody.ts'))).askCustody(reader(), uuid),
     enrol: ({ election, name }) => {
       if (!isUuid(election))
         throw new PsephosError('unknown-election', `"${election}" is not the id of an election`)

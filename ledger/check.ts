@@ -120,7 +120,20 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
       'roll-invalid',
       `this registrar has replaced its roll ${MAX_ROLL_REPLACEMENTS} times; another registrar must publish this one`,
     )
-  return pending === undefined ? ok(undefined) : checkNextChunk(pending, chunk)
+  return pending === undefined ? checkReplacement(election, chunk.registrar) : checkNextChunk(pending, chunk)
+}
+
+/** Keeps a registrar from dropping another one's signature, unless that registrar has signed another roll, too. */
+function checkReplacement({ record, rolls }: ElectionState, registrar: Uint8Array): Checked {
+  const own = rolls.find((roll) => equalBytes(roll.registrar, registrar))
+  if (record.safeguards === undefined || own === undefined) return ok(undefined)
+  const released = [registrar, ...rolls.flatMap((roll) => (roll === own ? [] : roll.signers))]
+  return own.signers.every((signer) => released.some((key) => equalBytes(key, signer)))
+    ? ok(undefined)
+    : refuse(
+        'roll-invalid',
+        "another registrar has signed this registrar's earlier roll; that registrar must publish the new one",
+      )
 }
 
 /** Numbers cannot be multiplied by a weight, and a mixnet has a limit. */

@@ -17,7 +17,7 @@ export function preparedElection(record: ElectionRecord, ceremony: Ceremony): An
   return electionWith(draft, electionKey(trusteesOf(draft, ceremony)))
 }
 
-type Drafted = Pick<ElectionRecord, 'draft' | 'administrator'>
+type Drafted = Pick<ElectionRecord, 'draft' | 'administrator' | 'safeguards'>
 
 /**
  * Returns the exchanges that count for an election, each with what its question states. `numbered` has the elections
@@ -64,6 +64,8 @@ function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
 export function exchangeFault(exchange: Drafted, election: Drafted): string | undefined {
   const fault = exchangeFaultInVersion3(exchange, election)
   if (fault !== undefined) return fault
+  // A later exchange would let the administrator hold up the roll, after it has seen who has enrolled.
+  if (draftedAt(exchange) > draftedAt(election)) return 'it was drafted after the election'
   if (registrarsText(exchange.draft) === registrarsText(election.draft)) return undefined
   return 'it has other registrars, or another number of them must sign'
 }
@@ -75,6 +77,11 @@ export function exchangeFaultInVersion3(exchange: Drafted, election: Drafted): s
   if (!equalBytes(exchange.administrator, election.administrator)) return 'another administrator drafted it'
   if (trusteesText(own) !== trusteesText(other)) return 'it has other trustees'
   return own.closesAt < other.opensAt ? undefined : 'it closes after the election has opened'
+}
+
+/** Before protocol version 4 a record has no such time, which counts as the earliest. */
+function draftedAt({ safeguards }: Drafted): number {
+  return safeguards?.draftedAt ?? 0
 }
 
 function registrarsText({ registrars, registrarThreshold }: ElectionDraft): string {

@@ -79,10 +79,12 @@ export const ELECTIONS_DEPTH = 20
 export const MAX_ELECTIONS: number = 2 ** ELECTIONS_DEPTH
 /** Elections that are neither tallied nor abandoned. Each block checks all of them for openings and closings. */
 export const MAX_LIVE_ELECTIONS = 4096
-/** Maximum live elections of one administrator for each place that is still free. One alone can have 3,072. */
+/** Maximum places (draft-places.ts) of one administrator's live elections for each place that is free: 3,072 for one alone. */
 export const LIVE_SHARE = 3
-/** Maximum drafts of one administrator in a day. The validators have months to remove one that wants to fill the state. */
-export const MAX_DRAFTS_PER_DAY = 4096
+/** Places that an administrator may use however many the others use. */
+export const MIN_LIVE_SHARE = 256
+/** Maximum places that one administrator drafts in a day: less than 100 MB of every node's memory, for good. */
+export const MAX_PLACES_PER_DAY = 4096
 /** Maximum closing time: the end of the year 9999. Later times have no ordinary written form. */
 export const MAX_CLOSING_MS = 253_402_300_799_999
 /** In the first attempt, each step may take a third of the time until the opening. After four steps, about a fifth remains for further attempts. */

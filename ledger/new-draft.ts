@@ -1,8 +1,9 @@
 /** The rules for a new draft that depend on the state. `draft.ts` has the rules that do not. */
-import { equalBytes, ok, refuse, toHex } from '../base/index.ts'
+import { ok, refuse, toHex } from '../base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../election/index.ts'
 import { genesisAt } from './amendments.ts'
 import { checkDraft, checkDraftForm } from './draft.ts'
+import { faultOfPlaces } from './draft-places.ts'
 import type { Find } from './election-state.ts'
 import { nextRules } from './governance.ts'
 import * as limits from './limits.ts'
@@ -11,9 +12,6 @@ import { isRegistered, type State } from './state.ts'
 import type { Checked, TransactionOf } from './transaction.ts'
 import { allTrustees } from './trustees.ts'
 import type { ElectionDraft, Genesis } from './types.ts'
-import { elementAt } from './vector.ts'
-
-const DAY_MS = 86_400_000
 
 /** Checks a draft for a block at `time`. With `hasLimits`, the limits of protocol version 4 apply. */
 export function checkNewDraft(
@@ -41,10 +39,7 @@ export function checkNewDraft(
     return refuse('draft-invalid', 'the network has as many elections as it can hold')
   if (!hasLimits) return ok(undefined)
   const fault =
-    faultOfClosing(draft) ??
-    faultOfNames(draft, genesis) ??
-    faultOfShare(state, administrator) ??
-    faultOfRate(state, administrator, time)
+    faultOfClosing(draft) ?? faultOfNames(draft, genesis) ?? faultOfPlaces(state, administrator, draft, time)
   return fault === undefined ? ok(undefined) : refuse('draft-invalid', fault)
 }
 
@@ -78,30 +73,4 @@ function faultOfNames(draft: ElectionDraft, { validators, trustees }: Genesis): 
  */
 function comparable(name: string): string {
   return name.replaceAll(' ', '').replace(/[A-Z]/g, (letter) => letter.toLowerCase())
-}
-
-/** Leaves places for other administrators: one may have LIVE_SHARE times as many live elections as places are free. */
-function faultOfShare({ inside }: State, administrator: Uint8Array): string | undefined {
-  const most = limits.LIVE_SHARE * (limits.MAX_LIVE_ELECTIONS - inside.live.length)
-  if (inside.live.length < most) return undefined
-  const own = inside.live.filter((index) =>
-    equalBytes(elementAt(inside.elections, index).record.administrator, administrator),
-  )
-  return own.length < most
-    ? undefined
-    : `this administrator has ${own.length} elections under way, which is its share; wait until some have ended`
-}
-
-/** Limits an administrator's drafts in one day of UTC, because an election keeps its place in the state for good. */
-function faultOfRate({ inside }: State, administrator: Uint8Array, time: number): string | undefined {
-  const midnight = time - (time % DAY_MS)
-  const isOfToday = (index: number): boolean =>
-    index >= 0 && (elementAt(inside.elections, index).record.safeguards?.draftedAt ?? -1) >= midnight
-  if (!isOfToday(inside.elections.length - limits.MAX_DRAFTS_PER_DAY)) return undefined
-  let own = 0
-  for (let index = inside.elections.length - 1; isOfToday(index); index--)
-    if (equalBytes(elementAt(inside.elections, index).record.administrator, administrator)) own += 1
-  return own < limits.MAX_DRAFTS_PER_DAY
-    ? undefined
-    : `this administrator has drafted ${own} elections today (UTC); draft this one tomorrow`
 }

@@ -1,5 +1,6 @@
 /** Sends a draft to the network, as `psephos election draft` does. What may have left the desk is in its files first, so that it can be killed at any moment. */
 import { join } from 'node:path'
+import { toHex } from '../../base/index.ts'
 import { createUuid } from '../../election/index.ts'
 import { systemRandom } from '../../node/random.ts'
 import type { Desk } from '../../office/desk.ts'
@@ -23,8 +24,9 @@ const REFUSALS: readonly string[] = [
 export async function sendDraft(visit: Visit, election: ElectionVisit, person: Desk): Promise<void> {
   const { folder: desk, town } = visit
   const { uuid, folder } = election
+  const publisher = toHex(election.situation.administrator!)
   const setPublishing = (isPublishing: boolean): Promise<unknown> =>
-    folder.journal.change((journal) => ({ ...journal, isPublishing }))
+    folder.journal.change((journal) => ({ ...journal, isPublishing, publisher }))
   const poll = await pollOf(visit, election)
   // The question comes when the draft is about to be sent. From then on, it may be on the chain.
   const confirms = async (): Promise<boolean> => {

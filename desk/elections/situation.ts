@@ -42,14 +42,15 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
   if (!isUuid(uuid)) return undefined
   const { town, now } = visit
   const folder = new ElectionFolder(visit.folder, uuid)
-  const [reading, offices, held, hasDraft] = await Promise.all([
+  const [read, offices, held, hasDraft] = await Promise.all([
     town!.election(uuid),
     town!.offices(),
     heldOffices(visit.folder),
     folder.hasDraft(),
   ])
-  if (reading.value === undefined && !hasDraft) return undefined
+  if (read.value === undefined && !hasDraft) return undefined
   const journal = await folder.journal.read()
+  const reading = unlessTaken(read, journal)
   const draft = await folder.draft.read()
   const roll = await folder.roll()
   const exchanges = reading.value && (await town!.exchanges(reading.value)).value
@@ -91,6 +92,14 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     custody: reading.value && (await custodySection(visit, reading.value)),
     name: reading.value?.record.draft.name ?? draft.name,
   }
+}
+
+/** Hides an election that another administrator has drafted under the uuid of this desk's draft. */
+function unlessTaken(read: Reading<CertifiedElection>, { publisher }: Journal): Reading<CertifiedElection> {
+  const { value, ...withoutElection } = read
+  const isTaken =
+    value !== undefined && publisher !== undefined && toHex(value.record.administrator) !== publisher
+  return isTaken ? withoutElection : read
 }
 
 /** Says why there is no certified record to show. */

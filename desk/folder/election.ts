@@ -40,6 +40,8 @@ export interface Journal {
   readonly version: 1
   /** Whether the draft may have been sent, so that it must not change any more. */
   readonly isPublishing: boolean
+  /** The key of the administrator that sent the draft, in hexadecimal. */
+  readonly publisher?: string | undefined
   readonly voters?: StoredList | undefined
   /** A list that the clerk has not accepted yet. */
   readonly offered?: Omit<StoredList, 'voters'> | undefined
@@ -61,6 +63,7 @@ export const LIST_OPTIONS: z.ZodType<VoterOptions> = z
 const JOURNAL = z.looseObject({
   version: z.literal(1),
   isPublishing: z.boolean().default(false),
+  publisher: z.string().optional(),
   voters: z.object({ file: z.string(), options: LIST_OPTIONS, voters: z.int() }).optional(),
   offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
   letters: z.object({ language: z.string(), page: z.string(), contact: z.string() }).optional(),

@@ -155,7 +155,7 @@ async function requireSame(
 ): Promise<void> {
   const { record } = orFail(await client.election(exchange.uuid))
   const fault =
-    exchangeFault(record, { draft: election, administrator }) ??
+    exchangeFault(record, { ...record, draft: election, administrator }) ??
     (anyQuestionsJson(record.draft.questions) === anyQuestionsJson(exchange.questions)
       ? undefined
       : 'it is for other voters')

@@ -13,7 +13,6 @@ import { type OfficeOptions, withOffice } from '../offices.ts'
 import { readStructured } from '../reading/structured.ts'
 import { custodyText } from '../records/custody.ts'
 import { risksText, versionIn } from '../risks.ts'
-import { sendAndWait } from '../transact.ts'
 import { warnOfWeights } from '../voters/roll.ts'
 import type { VoterOptions } from '../voters/voter-list.ts'
 import { votersIn } from '../voters/voters-in.ts'
@@ -25,7 +24,7 @@ import { exchangePreview, exchangeWarnings, sizesPreview } from './exchange-draf
 import { withoutExchange } from './exchange-field.ts'
 import { isPollFile, readPollDraft } from './poll-file.ts'
 import { draftPreview } from './preview.ts'
-import { signDraft } from './send-drafts.ts'
+import { sendDrafts } from './send-drafts.ts'
 import { saveTranslations } from './translations.ts'
 
 export interface DraftOptions extends OfficeOptions, VoterOptions {
@@ -123,10 +122,9 @@ export async function draftFromFile(
     }
     if (!(await isWanted(custody, draft))) return undefined
     desk.progress(`drafting election ${draft.uuid}`)
-    const signed = signDraft(connection, draft, administrator)
-    const { height } = await sendAndWait(connection, draft.uuid, [signed], () => true, options.timeout)
+    const [final] = await sendDrafts(connection, [draft], administrator, options.timeout)
     await keepTranslations()
-    return { draft, height, ...weights }
+    return { draft, height: final!.height, ...weights }
   })
 }
 

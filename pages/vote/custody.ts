@@ -6,7 +6,7 @@ import { type Child, element } from '../parts/element.ts'
 import type { Visit } from './visit.ts'
 
 /** Loads the texts, and returns what draws them in the current language. */
-export async function openCustody(visit: Visit, custody: Custody): Promise<() => readonly Child[]> {
+export async function prepareCustody(visit: Visit, custody: Custody): Promise<() => readonly Child[]> {
   const texts = await visit.addTexts(CUSTODY_TEXTS, CUSTODY_OTHERS)
   return () => {
     const { dangers, facts } = custodyLines(custody, custodyWords(visit.language(), texts()))

@@ -21,13 +21,14 @@ import {
   extend,
   GENESIS_TIME,
   keyOf,
+  QUESTIONS,
   recordOf,
   signed,
   type TestChain,
 } from '../support/ledger-builders.ts'
 import { aChainOfVersion3, aNewestChain, restart, upgradeToVersion4 } from '../support/newest-chain.ts'
 import { assertLastRefused, assertRefused, executeForged } from '../support/refusals.ts'
-import { rollChunksBy } from '../support/roll-builders.ts'
+import { rollChunksBy, rollSignatureBy } from '../support/roll-builders.ts'
 
 const DAY_MS = 86_400_000
 
@@ -108,6 +109,24 @@ describe('T45 an administrator', function () {
     extend(chain, [draftBy(chain, 'administrator 1', times)], GENESIS_TIME + DAY_MS)
   })
 
+  it('has fewer places for large drafts, which would slow down every block', () => {
+    const chain = aNewestChain({ administrators: 2 })
+    const questions = [
+      { ...QUESTIONS[0]!, answers: Array.from({ length: 120 }, (_, i) => `${i}`.padEnd(1000, 'x')) },
+    ]
+    const large = (name: string, number: number): Transaction =>
+      draftBy(chain, name, {
+        uuid: base58Digits(BigInt(number), 14),
+        questions,
+        opensAt: GENESIS_TIME + 19_000,
+      })
+    // Each takes 37 places: 1, and 29 for its bytes, and 7 for its answers.
+    for (let number = 0; number < 83; number++)
+      extend(chain, [large('administrator 1', number)], undefined, () => true)
+    assertRefused(chain, large('administrator 1', 83), 'draft-invalid', 'check', /its share/)
+    extend(chain, [large('administrator 2', 83)])
+  })
+
   it('cannot draft a time that no calendar can show', () => {
     const chain = aNewestChain()
     const closing = (closesAt: number): Transaction => draftBy(chain, 'administrator 1', { closesAt })
@@ -177,7 +196,25 @@ describe('T45 one registrar of three', () => {
     extend(chain, [statement(1, 14n, 5)])
   })
 
-  it("cannot drop the others' signatures for ever by replacing its roll", () => {
+  it('cannot drop the signature of another one, unless that one has signed another roll', () => {
+    const chain = aNewestChain()
+    const { uuid } = aDraft()
+    extend(chain, [draftBy(chain, 'administrator 1', {})])
+    extend(chain, rollChunksBy(chain, uuid, 'registrar 1', 3))
+    extend(chain, [rollSignatureBy(chain, uuid, 'registrar 2', 3)])
+    assertRefused(
+      chain,
+      rollChunksBy(chain, uuid, 'registrar 1', 4)[0]!,
+      'roll-invalid',
+      'check',
+      /has signed/,
+    )
+    extend(chain, rollChunksBy(chain, uuid, 'registrar 2', 5))
+    extend(chain, [rollSignatureBy(chain, uuid, 'registrar 2', 5)])
+    extend(chain, rollChunksBy(chain, uuid, 'registrar 1', 4))
+  })
+
+  it('cannot replace its roll without end', () => {
     const chain = aNewestChain()
     const { uuid } = aDraft()
     extend(chain, [draftBy(chain, 'administrator 1', {})])

@@ -24,17 +24,19 @@ export interface ChainCommands {
   readonly key: (name: `${'administrator' | 'registrar'} ${number}`) => Promise<string>
 }
 
-/** The peers refuse the transactions for which `refuses` says so, as if they were too busy. */
+/** The peers refuse the transactions for which `refuses` says so, as if they were too busy. With `accepted` they take and lose one. */
 export function withChainCommands(
   chain: TestChain,
   use: (commands: ChainCommands) => Promise<void>,
-  refuses: (transaction: Transaction) => boolean = () => false,
+  refuses: (transaction: Transaction) => boolean | 'accepted' = () => false,
 ): Promise<void> {
   const taken = new Set<string>()
   const take = (transaction: Transaction): SubmitOutcome => {
     const id = toHex(transactionId(transaction))
     if (taken.has(id)) return { code: 'accepted', detail: '' }
-    if (refuses(transaction)) return { code: 'draft-invalid', detail: 'not now' }
+    const answer = refuses(transaction)
+    if (answer === 'accepted') return { code: 'accepted', detail: '' }
+    if (answer) return { code: 'draft-invalid', detail: 'not now' }
     const checked = checkTransaction(chain.state, transaction, chain.state.head.time)
     if (!checked.ok) return checked.error
     extend(chain, [transaction])

@@ -5,7 +5,7 @@ import { type IncomingHttpHeaders, type OutgoingHttpHeaders, request } from 'nod
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { type DeskOptions, type RunningDesk, startDesk } from '../../desk/index.ts'
-import { checkTransaction, genesisFile } from '../../ledger/index.ts'
+import { checkTransaction, genesisFile, type Transaction } from '../../ledger/index.ts'
 import { MIN_SCRYPT_N } from '../../node/limits.ts'
 import { saveOfficeKey } from '../../office/keys.ts'
 import { type Lies, viewOf } from './certified-peers.ts'
@@ -126,6 +126,10 @@ export interface SceneOptions {
   readonly start?: (options: DeskOptions) => Promise<Pick<RunningDesk, 'url' | 'stop'>>
   /** The protocol version of the network. Default: 1. */
   readonly protocolVersion?: number
+  /** The number of administrators in the network. Default: 1. */
+  readonly administrators?: number
+  /** Called with each batch that the desk sends, before the network checks it. */
+  readonly sent?: (batch: readonly Transaction[], chain: TestChain) => void
   /** Called when the network has taken transactions, before the desk gets the answer. */
   readonly taken?: () => void
 }
@@ -133,13 +137,23 @@ export interface SceneOptions {
 /** Calls `use` with a desk that has its network, and the keys of the first administrator and a registrar. */
 export function atADesk(
   use: (scene: DeskScene) => Promise<void>,
-  { registrar = 'registrar 1', start = startDesk, protocolVersion, taken }: SceneOptions = {},
+  {
+    registrar = 'registrar 1',
+    start = startDesk,
+    protocolVersion,
+    administrators = 1,
+    sent,
+    taken,
+  }: SceneOptions = {},
 ): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const version = protocolVersion === undefined ? {} : { protocolVersion }
-    const chain = aChain(aGenesis({ trustees: [aTrustee('trustee 1')], registrars: 2, ...version }))
+    const chain = aChain(
+      aGenesis({ trustees: [aTrustee('trustee 1')], registrars: 2, administrators, ...version }),
+    )
     extend(chain, [])
     const submit: Lies['submit'] = (batch) => {
+      sent?.(batch, chain)
       const checked = batch.map((one) => checkTransaction(chain.state, one, chain.state.head.time + 1))
       const valid = batch.filter((_, i) => checked[i]!.ok)
       if (valid.length > 0) {

@@ -5,6 +5,8 @@ export const ERRORS: Texts['errors'] = {
   unknown:
     'Es ist etwas Unerwartetes geschehen. Nichts ist verloren. Versuchen Sie es noch einmal; wenn es wieder geschieht, rufen Sie die Person an, die Ihnen hilft.',
 
+  'id-taken':
+    'Eine andere Wahlleitung hat unter der Kennung Ihres Entwurfs eine Wahl veröffentlicht. Diese Wahl ist nicht Ihre. Informieren Sie die Betreiber des Netzes, und beginnen Sie eine neue Wahl.',
   'passphrase-wrong':
     'Das ist nicht das Passwort des Schlüssels. Tippen Sie es noch einmal ein; Groß- und Kleinbuchstaben sind verschieden.',
   'passphrase-missing': 'Tippen Sie das Passwort Ihres Schlüssels ein.',

@@ -4,6 +4,8 @@ export const ERRORS: Readonly<Record<string, string>> & { readonly unknown: stri
   unknown:
     'Something unexpected happened. Nothing is lost. Try again; if it happens again, call the person who helps you.',
 
+  'id-taken':
+    'Another administrator has published an election under the id of your draft. That election is not yours. Tell the operators of the network, and start a new election.',
   'passphrase-wrong':
     'This is not the passphrase of the key. Type it again; capital and small letters differ.',
   'passphrase-missing': 'Type the passphrase of your key.',

@@ -5,6 +5,8 @@ export const ERRORS: Texts['errors'] = {
   unknown:
     'Ha ocurrido algo inesperado. No se ha perdido nada. Inténtelo de nuevo; si vuelve a ocurrir, llame a la persona que le ayuda.',
 
+  'id-taken':
+    'Otro administrador ha publicado una elección con el identificador de su borrador. Esa elección no es la suya. Avise a los operadores de la red y empiece una elección nueva.',
   'passphrase-wrong':
     'Esta no es la contraseña de la clave. Escríbala de nuevo; las mayúsculas y las minúsculas son distintas.',
   'passphrase-missing': 'Escriba la contraseña de su clave.',

@@ -5,6 +5,8 @@ export const ERRORS: Texts['errors'] = {
   unknown:
     'Il s’est passé quelque chose d’inattendu. Rien n’est perdu. Réessayez ; si cela se reproduit, appelez la personne qui vous aide.',
 
+  'id-taken':
+    'Un autre administrateur a publié une élection sous l’identifiant de votre projet. Cette élection n’est pas la vôtre. Prévenez les opérateurs du réseau et commencez une nouvelle élection.',
   'passphrase-wrong':
     'Ce n’est pas le mot de passe de la clé. Tapez-le à nouveau ; les majuscules et les minuscules sont différentes.',
   'passphrase-missing': 'Tapez le mot de passe de votre clé.',

@@ -5,18 +5,18 @@ import { electionOf, type Visit } from '../visit.ts'
 /** Asks the network, unless it was asked before. */
 export function askCustody(visit: Visit): void {
   const { memory } = visit
-  memory.custody ??= readCustody(visit)
+  memory.custody ??= custodyDrawer(visit)
   memory.custody.catch(() => {
     memory.custody = undefined
   })
 }
 
-async function readCustody(visit: Visit): Promise<() => readonly Child[]> {
+async function custodyDrawer(visit: Visit): Promise<() => readonly Child[]> {
   const { uuid } = electionOf(visit)
   const voter = await visit.voter()
   if (voter.custody === undefined) return () => []
-  const [custody, { openCustody }] = await Promise.all([voter.custody(uuid), import('../custody.ts')])
-  return openCustody(visit, custody)
+  const [custody, { prepareCustody }] = await Promise.all([voter.custody(uuid), import('../custody.ts')])
+  return prepareCustody(visit, custody)
 }
 
 /** Returns the place on the check screen, which fills in as soon as the answer is there. */

@@ -21,6 +21,7 @@ import {
   secretOf,
   type TestChain,
 } from '../../support/ledger-builders.ts'
+import { aNewestChain } from '../../support/newest-chain.ts'
 import { assertRefused } from '../../support/refusals.ts'
 import * as tickets from '../../support/ticket-builders.ts'
 
@@ -65,6 +66,15 @@ async function rollAfter(weight: bigint, changes: Partial<ElectionDraft>): Promi
 describe('a further exchange', () => {
   it('adds no votes if it has other registrars than its election', async () => {
     assert.match(await rollAfter(1000n, FRIEND), /"totalWeight": ?3\b/)
+  })
+
+  it('does not count if it was drafted after its election, so that it cannot hold up the roll', async () => {
+    const chain = aNewestChain()
+    const uuid = withFurther(chain, 2n, {})
+    await withChainCommands(chain, async ({ run, path }) => {
+      const made = await run('roll', 'exchange', uuid, '--out', path('roll'), '--json')
+      assert.match(made.stdout, /"totalWeight": ?3\b/)
+    })
   })
 
   it('is found out if the list of voters has too few people of its weight', async () => {

@@ -1,0 +1,61 @@
+/**
+ * An administrator's share of the network, from protocol version 4 on. Every node keeps every election in memory, and
+ * rewrites all live ones after a standstill. So an election takes *places* by its size, and an administrator has a
+ * limited number of places at a time and in a day.
+ */
+import { equalBytes, remembered } from '../base/index.ts'
+import { choiceCount } from '../election/index.ts'
+import * as limits from './limits.ts'
+import { draftCodec } from './record.ts'
+import type { State } from './state.ts'
+import { allTrustees } from './trustees.ts'
+import type { ElectionDraft } from './types.ts'
+import { elementAt } from './vector.ts'
+
+const DAY_MS = 86_400_000
+
+/** Counts the places of an election: one for an ordinary one, and more for a large draft, tally or key ceremony. */
+const placesOf: (draft: ElectionDraft) => number = remembered((draft) => {
+  const bytes = draftCodec.encode(draft).length
+  const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
+  const coefficients = draft.trustees.length * draft.trusteeThreshold
+  const parts = [bytes / 4096, choices / 16, allTrustees(draft).length / 8, coefficients / 256]
+  return parts.reduce((sum, part) => sum + Math.floor(part), 1)
+})
+
+/** Says why an administrator has no places for this draft in a block at `time`; undefined if it has. */
+export function faultOfPlaces(
+  state: State,
+  administrator: Uint8Array,
+  draft: ElectionDraft,
+  time: number,
+): string | undefined {
+  const needed = placesOf(draft)
+  const { own, all } = livePlaces(state, administrator)
+  const share = Math.max(limits.MIN_LIVE_SHARE, limits.LIVE_SHARE * (limits.MAX_LIVE_ELECTIONS - all))
+  if (own + needed > share)
+    return `this administrator's elections that are under way use its share of the network; wait until some have ended`
+  if (placesSince(state, administrator, time - (time % DAY_MS)) + needed > limits.MAX_PLACES_PER_DAY)
+    return 'this administrator has drafted as much as it may in one day (UTC); draft this election tomorrow'
+  return undefined
+}
+
+function livePlaces({ inside }: State, administrator: Uint8Array): { own: number; all: number } {
+  const places = { own: 0, all: 0 }
+  for (const index of inside.live) {
+    const { record } = elementAt(inside.elections, index)
+    places.all += placesOf(record.draft)
+    if (equalBytes(record.administrator, administrator)) places.own += placesOf(record.draft)
+  }
+  return places
+}
+
+function placesSince({ inside }: State, administrator: Uint8Array, since: number): number {
+  let places = 0
+  for (let index = inside.elections.length - 1; index >= 0; index--) {
+    const { record } = elementAt(inside.elections, index)
+    if ((record.safeguards?.draftedAt ?? -1) < since) break
+    if (equalBytes(record.administrator, administrator)) places += placesOf(record.draft)
+  }
+  return places
+}

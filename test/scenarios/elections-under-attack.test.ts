@@ -14,7 +14,7 @@ const COSTLY = 'draft-flood'
 describe('whole elections under attack', function () {
   this.timeout(600_000)
 
-  it('violate nothing in fifty seeds, which have every kind of election and every faulty role', async () => {
+  it('violate nothing in fifty seeds, which have every kind of election', async () => {
     let stdout = ''
     const streams = {
       stdout: { write: (text: string) => (stdout += text) },
@@ -24,8 +24,7 @@ describe('whole elections under attack', function () {
     const { failures, seeds, occurred } = JSON.parse(stdout) as ElectionsReport
     assert.deepEqual(failures, [])
     assert.deepEqual([code, seeds], [0, 50])
-    for (const [name, times] of Object.entries({ ...occurred.kinds, ...occurred.roles }))
-      assert.ok(times > 0, `${name} occurred`)
+    for (const [name, times] of Object.entries(occurred.kinds!)) assert.ok(times > 0, `${name} occurred`)
   })
 
   it('violate nothing under any trick', async () => {

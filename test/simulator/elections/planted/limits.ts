@@ -78,7 +78,7 @@ export const LIMITS: readonly PlantedBug[] = [
           "if (whole.value.length <= 16) return whole\nthrow new PsephosError('refused', 'the list is too long')",
       },
     ],
-    convictedBy: ['ending'],
+    convictedBy: ['ending', 'blame'],
     profile: 'long-list',
     seeds: SEEDS,
   },
@@ -87,7 +87,7 @@ export const LIMITS: readonly PlantedBug[] = [
     rule: 'a registrar replaces its roll at most eight times',
     edits: [{ file: 'ledger/check.ts', find: 'if (step > MAX_ROLL_REPLACEMENTS)', replace: 'if (false)' }],
     convictedBy: ['limits'],
-    profile: 'withdrawn-roll',
+    profile: 'roll-flood',
     seeds: SEEDS,
   },
   {

@@ -21,7 +21,7 @@ import { secondCeremony } from './second-ceremony.ts'
 import { silent } from './silent.ts'
 import { staleShuffle } from './stale-shuffle.ts'
 import { tamper } from './tamper.ts'
-import { withdrawnRoll } from './withdrawn-roll.ts'
+import { rollFlood, withdrawnRoll } from './withdrawn-roll.ts'
 
 export const TRICKS: Readonly<Record<string, Trick>> = {
   replay,
@@ -41,6 +41,7 @@ export const TRICKS: Readonly<Record<string, Trick>> = {
   'draft-flood': draftFlood,
   'long-list': longList,
   'withdrawn-roll': withdrawnRoll,
+  'roll-flood': rollFlood,
   'mark-as-uuid': markAsUuid,
   'further-exchange': furtherExchange,
   'false-roll': falseRoll,

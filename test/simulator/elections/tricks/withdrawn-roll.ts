@@ -1,33 +1,45 @@
+/** A registrar replaces its own roll. */
 import type { RollEntry } from '../../../../election/index.ts'
 import { splitRoll, type TransactionOf, type Unsigned, withStep } from '../../../../ledger/index.ts'
 import { keyOf } from '../../../support/parties.ts'
 import { rollOf } from '../parties/registrars.ts'
-import type { Trick } from '../types.ts'
+import type { Scene, Trick } from '../types.ts'
 
 export const withdrawnRoll: Trick = {
   describe: 'publishes the true roll, and replaces it whenever another registrar is about to sign it',
   roles: ['registrar'],
   needs: { kind: ['plain', 'weighted', 'paper'], hasLogIn: [false], upgrades: [false] },
   weight: 0.6,
-  play: ({ world, party, tried }) => {
-    const { draft, people } = world.contests[0]!
-    const publish = (voters: readonly RollEntry[]): void => {
-      const record = world.record(draft.uuid)
-      if (record?.phase !== 'draft' || record.roll !== undefined) return
-      const { entries, isWeighted } = rollOf(voters)
-      const [chunk] = splitRoll(draft.uuid, keyOf(party), entries, isWeighted)
-      const body = withStep(record, chunk as Unsigned<TransactionOf<'rollChunk'>>)
-      world.start(() => world.deliver(party, world.sign(party, body)))
-    }
+  play: (scene) => {
+    const { people } = scene.world.contests[0]!
     return {
       // It signs no roll itself.
       sends: (transaction) => (transaction.kind === 'rollSignature' ? [] : [transaction]),
       sees: (transaction) => {
-        if (transaction.kind === 'rollChunk') publish(people)
-        if (transaction.kind !== 'rollSignature') return
-        tried()
-        publish(people.slice(0, 1))
+        if (transaction.kind === 'rollChunk') publish(scene, people)
+        if (transaction.kind === 'rollSignature') publish(scene, people.slice(0, 1))
       },
     }
   },
+}
+
+export const rollFlood: Trick = {
+  describe: 'publishes another roll in every block, while the others wait for the exchange',
+  roles: ['registrar'],
+  needs: { kind: ['exchanged'] },
+  weight: 0.3,
+  play: (scene) => {
+    const { world } = scene
+    return { step: () => publish(scene, [world.contests[0]!.people[world.height % 2]!]) }
+  },
+}
+
+function publish({ world, party, tried }: Scene, voters: readonly RollEntry[]): void {
+  const record = world.record(world.contests[0]!.draft.uuid)
+  if (record?.phase !== 'draft' || record.roll !== undefined) return
+  const { entries, isWeighted } = rollOf(voters)
+  const [chunk] = splitRoll(record.draft.uuid, keyOf(party), entries, isWeighted)
+  const body = withStep(record, chunk as Unsigned<TransactionOf<'rollChunk'>>)
+  tried()
+  world.start(() => world.deliver(party, world.sign(party, body)))
 }

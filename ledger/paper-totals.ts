@@ -54,16 +54,16 @@ function formFault({ draft, roll }: ElectionRecord, { ballots, counts }: PaperTo
   return undefined
 }
 
-/** Says how totals exceed the roll; undefined if they do not. Voters with a ticket but no credential count as on the roll. */
+/** Says how totals exceed the roll; undefined if they do not. A ticket may stand for a voter who is not on the roll. */
 export function excessOverRoll(
   { draft, roll, tickets }: ElectionRecord,
   { ballots, counts }: PaperTotals,
 ): string | undefined {
-  const absent = tickets?.absent ?? 0
-  const voters = (roll?.voters ?? 0) + absent
-  if (ballots > voters) return `${ballots} paper ballots, but the election has only ${voters} voters`
+  const byTicket = tickets === undefined ? 0 : tickets.absent + tickets.opened + tickets.waiting
+  const voters = (roll?.voters ?? 0) + byTicket
+  if (ballots > voters) return `${ballots} paper ballots, but the election has at most ${voters} voters`
   // The record does not have the weights of voters without a credential.
-  if (roll?.isWeighted !== true || absent > 0) return undefined
+  if (roll?.isWeighted !== true || byTicket > 0) return undefined
   const at = draft.questions.findIndex((question, i) => exceeds(counts[i] ?? [], question, roll.totalWeight))
   return at < 0
     ? undefined

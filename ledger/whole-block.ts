@@ -21,12 +21,17 @@ export function wholeBlock(
   const counted = checkCount(transactions)
   if (!counted.ok) return counted
   const encoded = transactions.map(({ bytes }) => bytes)
+  // Before any hashing, because a short message can name one large transaction thousands of times.
+  const content = encoded.reduce((sum, { length }) => sum + length, 0)
+  if (content > MAX_BLOCK_BYTES) return tooLarge(content)
   if (!equalBytes(header.transactionsRoot, transactionsRoot(encoded)))
     return refuse('wrong-transactions-root', 'it has not the transactions of its header')
   const block = joined(header, transactions)
-  return block.bytes.length > MAX_BLOCK_BYTES
-    ? refuse('too-large', `${block.bytes.length} bytes, at most ${MAX_BLOCK_BYTES}`)
-    : ok(block)
+  return block.bytes.length > MAX_BLOCK_BYTES ? tooLarge(block.bytes.length) : ok(block)
+}
+
+function tooLarge(bytes: number): Result<never, BlockRejection> {
+  return refuse('too-large', `${bytes} bytes, at most ${MAX_BLOCK_BYTES}`)
 }
 
 function checkCount({ length }: readonly unknown[]): Result<void, BlockRejection> {

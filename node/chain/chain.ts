@@ -12,6 +12,7 @@ import {
   type BlockRejection,
   beleniosElection,
   buildWholeBlock,
+  checkArrangement,
   checkHeader,
   type Decoded,
   decodeBlock,
@@ -202,9 +203,11 @@ export class Chain {
     if (known !== undefined) return ok(known)
     const state = this.#state
     demandKnownVersion(state)
-    // The ledger checks the header again. Here it saves the verification of ballots in a block that cannot follow.
+    // The ledger checks both again. Here they save verifying and loading the ballots of a block that cannot follow.
     const header = checkHeader(state, block.header)
     if (!header.ok) return header
+    const arranged = checkArrangement(block.transactions)
+    if (!arranged.ok) return arranged
     const unverified = block.transactions.filter(
       ({ transaction, id }) => transaction.kind === 'ballot' && !this.isVerified(id),
     )

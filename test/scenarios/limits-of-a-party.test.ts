@@ -191,7 +191,7 @@ describe('T45 one registrar of three', () => {
   it('cannot state more paper ballots or votes than the roll has', () => {
     const chain = aNewestChain()
     const { statement } = aClosedElection(chain, [10n])
-    assertRefused(chain, statement(1, 0n, 6), 'totals-invalid', 'check', /only 5 voters/)
+    assertRefused(chain, statement(1, 0n, 6), 'totals-invalid', 'check', /at most 5 voters/)
     assertRefused(chain, statement(1, 15n, 5), 'totals-invalid', 'check', /the 14 votes/)
     extend(chain, [statement(1, 14n, 5)])
   })

@@ -1,13 +1,27 @@
 /** Transactions that pass the pool's first checks, and turn out to be invalid later. */
 import { strict as assert } from 'node:assert'
+import { unwrap } from '../../../base/index.ts'
 import { sha256 } from '../../../crypto/index.ts'
-import { buildBlock, encodeTransaction, NEWEST_VERSION, splitRoll } from '../../../ledger/index.ts'
+import {
+  buildBlock,
+  type Decoded,
+  encodeTransaction,
+  identified,
+  NEWEST_VERSION,
+  splitRoll,
+  transactionsRoot,
+  wholeBlock,
+} from '../../../ledger/index.ts'
 import { aCeremonyRun, anAttempt, complaintBy, keyBy } from '../../support/ceremony-builders.ts'
 import {
+  aBallot,
   aDraft,
   aGenesis,
+  anOpenElection,
   aPreparation,
   aRoll,
+  beleniosOf,
+  cast,
   extend,
   GENESIS_TIME,
   inputsOf,
@@ -51,5 +65,38 @@ describe('transactions of a trustee that is left out while they are being verifi
     )
     await on.extend([complaintBy(attempt, 'trustee 4', run.dealings[0]!, 'trustee 1')])
     assert.match((await offered).at(-1)!.code, /trustee-excluded|wrong-attempt/)
+  })
+})
+
+describe("a proposer's block that is too large", () => {
+  const strikeOf = (number: number): Decoded =>
+    identified({
+      kind: 'rollStrike',
+      uuid: aDraft().uuid,
+      registrar: sha256(`stranger ${number}`),
+      credentials: aRoll(1).flatMap(({ credential }) => Array(128).fill(credential)),
+      signature: new Uint8Array(64),
+    })
+
+  it('is refused before it is hashed, if it names one transaction thousands of times', () => {
+    const chain = aNewestChain()
+    extend(chain, [])
+    const { header } = chain.blocks[0]!
+    const refused = wholeBlock(header, Array(4096).fill(strikeOf(0)))
+    assert.equal(!refused.ok && refused.error.code, 'too-large')
+  })
+
+  it('is refused before its ballots are verified or loaded', async () => {
+    const on = await aNodeChain({ genesis: aGenesis({ protocolVersion: NEWEST_VERSION }) })
+    const { block } = await on.chain.build([], GENESIS_TIME + 1)
+    const elsewhere = aNewestChain()
+    const ballot = cast(aBallot(beleniosOf(elsewhere, anOpenElection(elsewhere)), 0))
+    const transactions = [strikeOf(0), strikeOf(1), identified(ballot)]
+    const header = {
+      ...block.header,
+      transactionsRoot: transactionsRoot(transactions.map(({ bytes }) => bytes)),
+    }
+    const executed = await on.chain.execute(unwrap(wholeBlock(header, transactions)))
+    assert.equal(!executed.ok && executed.error.code, 'too-large')
   })
 })

@@ -148,6 +148,7 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
     const refusal = gravest({ receipts, refusals }, key)
     if (refusal === undefined) {
       keys.keep({ ...key, receipts })
+      state.hasJustEnrolled = true
       return show(undefined)
     }
     const hosts = contestingHosts(refusals)

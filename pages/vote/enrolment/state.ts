@@ -72,6 +72,8 @@ export interface State {
   station?: string
   /** Whether every exchange to which the key was handed in was abandoned. */
   isVoid?: boolean
+  /** Whether the page has just enrolled the key. Otherwise the key can be that of another person. */
+  hasJustEnrolled?: boolean
 }
 
 /** The key on this device for the election. */

@@ -100,6 +100,25 @@ describe('enrolment in trouble', function () {
     await page.context().close()
   })
 
+  it('tells the next person at a device only that somebody has enrolled, and warns before it removes the key', async () => {
+    const { page } = await aBrowser(stage)
+    await page.goto(election.address)
+    await logIn(page, 'cy')
+    await atHeading(page, 'You are enrolled')
+    const { code } = await storedKey(page)
+    await page.reload()
+    await atHeading(page, 'The key on this device')
+    await page.getByRole('button', TO_START).click()
+    await page.getByText('Somebody has enrolled on this device.').waitFor()
+    assert.equal(await page.getByText('You are enrolled').count(), 0)
+    await page.getByText('If it was not you').click()
+    await page.getByText('This may be the only copy of the key.').waitFor()
+    assert.equal((await storedKey(page)).code, code)
+    await page.getByRole('button', { name: 'Remove the key from this device' }).click()
+    await page.getByRole('button', { name: 'Log in' }).waitFor()
+    await page.context().close()
+  })
+
   it('goes to no provider if the browser would lose the key', async () => {
     const { page } = await aBrowser(stage)
     await page.addInitScript(() => {

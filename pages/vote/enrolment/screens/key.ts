@@ -13,7 +13,7 @@ function linkOf({ election, code }: Key): string {
   return `${location.origin}${location.pathname}#${election}/${code}`
 }
 
-/** Says that the voter has enrolled, and offers the key. */
+/** Offers the key. Only right after the enrolment does it say that the voter has enrolled. */
 export function keyScreen(state: State, key: Key): Screen {
   const { visit, election } = state
   const texts = state.texts()
@@ -28,12 +28,13 @@ export function keyScreen(state: State, key: Key): Screen {
         '\n\n',
       ),
     )
+  const [title, help] =
+    state.hasJustEnrolled === true ? [texts.enrolled, texts.enrolledHelp] : [texts.deviceKey, texts.ifYou]
   return {
-    title: texts.enrolled,
+    title,
     body: [
-      element('h1', {}, texts.enrolled),
-      isBefore &&
-        element('p', { class: 'lead unprinted' }, texts.enrolledHelp(writeTime(visit.language(), opensAt))),
+      element('h1', {}, title),
+      isBefore && element('p', { class: 'lead unprinted' }, help(writeTime(visit.language(), opensAt))),
       isBefore && element('p', { class: 'unprinted' }, texts.lookLater),
       element('p', { class: 'unprinted' }, key.hidesWhoVotes ? texts.hidden : texts.seen),
       ...usedLetter(state, key),

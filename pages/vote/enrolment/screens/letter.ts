@@ -100,6 +100,7 @@ async function exchange(state: State): Promise<void> {
       try {
         await exchangeLetter(state, prepared)
         visit.memory = emptyMemory()
+        state.hasJustEnrolled = true
         if (visit.step === step) visit.replace({ name: 'enrolment', view: 'key' })
         else news(state)
       } catch (error) {

@@ -141,7 +141,7 @@ function withoutKey(state: State): readonly Child[] | undefined {
     : [lead(letterOver), paragraph(letterOverHelp), paragraph(opening)]
 }
 
-/** The voter has enrolled, and there is no roll yet. */
+/** A person has enrolled on this device, and there is no roll yet. The page does not know who reads it now. */
 function enrolled(state: State, key: Key): readonly Child[] {
   const { visit, election, isVoid, exchange } = state
   const texts = state.texts()
@@ -155,21 +155,30 @@ function enrolled(state: State, key: Key): readonly Child[] {
   if (letter !== undefined && letter.receipt === undefined)
     return [panel(texts.notExchanged, texts.exchangeAgain), ...lettersOf(state)]
   return [
-    // Somebody else's letter was scanned.
-    exchange !== undefined && visit.memory.isFromLink && panel(texts.shared, texts.removeHelp),
-    lead(texts.enrolled),
-    paragraph(texts.enrolledHelp(writeTime(visit.language(), election.opensAt))),
+    lead(texts.somebodyEnrolled),
+    paragraph(texts.ifYou(writeTime(visit.language(), election.opensAt))),
     paragraph(texts.lookLater),
     paragraph(key.hidesWhoVotes ? texts.hidden : texts.seen),
     ...usedLetter(state, key),
     showKey(state),
+    element(
+      'details',
+      // A letter that was scanned now is probably that of the next person.
+      { open: exchange !== undefined && visit.memory.isFromLink },
+      element('summary', {}, texts.notYou),
+      paragraph(texts.notYouHelp),
+      element('p', {}, element('strong', {}, texts.onlyCopy)),
+      element('p', {}, removal(state)),
+    ),
   ]
 }
 
-function showKey({ visit, texts }: State): HTMLElement {
-  return actions(
-    button(texts().showKey, () => visit.go({ name: 'enrolment', view: 'key' }), { class: 'secondary' }),
-  )
+function showKey(state: State): HTMLElement {
+  const show = (): void => {
+    state.hasJustEnrolled = false
+    state.visit.go({ name: 'enrolment', view: 'key' })
+  }
+  return actions(button(state.texts().showKey, show, { class: 'secondary' }))
 }
 
 /** There is a roll. Is the voter on it? */

@@ -71,6 +71,15 @@ export const TEXTS: Texts = {
   tryAgain: 'Erneut versuchen',
   enrolled: 'Sie sind eingetragen',
   enrolledHelp: (time) => `Sie können abstimmen ab ${time}, auf diesem Gerät und ohne Anmeldung.`,
+  somebodyEnrolled: 'Auf diesem Gerät hat sich jemand eingetragen.',
+  ifYou: (time) =>
+    `Wenn Sie das waren, können Sie abstimmen ab ${time}, auf diesem Gerät und ohne Anmeldung.`,
+  notYou: 'Wenn Sie das nicht waren',
+  notYouHelp:
+    'Sie müssen sich selbst eintragen. Benutzen Sie ein anderes Gerät, oder bitten Sie die andere Person, zuerst ihren Schlüssel zu speichern oder zu drucken. Löschen Sie dann den Schlüssel, und tragen Sie sich hier ein.',
+  onlyCopy:
+    'Vielleicht gibt es den Schlüssel nur hier. Wenn Sie ihn löschen, kann die andere Person hier nur abstimmen, wenn sie sich rechtzeitig neu einträgt.',
+  deviceKey: 'Der Schlüssel auf diesem Gerät',
   lookLater:
     'Öffnen Sie diese Seite kurz vorher noch einmal. Sie sagt Ihnen, ob Sie im Wählerverzeichnis stehen.',
 

@@ -73,6 +73,14 @@ export const TEXTS = {
   tryAgain: 'Try again',
   enrolled: 'You are enrolled',
   enrolledHelp: (time: string) => `You can vote from ${time}, on this device and without a log-in.`,
+  somebodyEnrolled: 'Somebody has enrolled on this device.',
+  ifYou: (time: string) => `If it was you, you can vote from ${time}, on this device and without a log-in.`,
+  notYou: 'If it was not you',
+  notYouHelp:
+    'You must enrol yourself. Use another device, or ask the other person to save or print their key first. Then remove the key and enrol here.',
+  onlyCopy:
+    'This may be the only copy of the key. If you remove it, the other person cannot vote here unless they enrol again in time.',
+  deviceKey: 'The key on this device',
   lookLater: 'Open this page again shortly before. It tells you whether you are on the roll.',
 
   // ---- the key ----

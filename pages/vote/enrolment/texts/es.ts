@@ -69,6 +69,15 @@ export const TEXTS: Texts = {
   tryAgain: 'Intentar de nuevo',
   enrolled: 'Su inscripción está hecha',
   enrolledHelp: (time) => `Podrá votar a partir del ${time}, en este dispositivo y sin iniciar sesión.`,
+  somebodyEnrolled: 'Alguien se ha inscrito en este dispositivo.',
+  ifYou: (time) =>
+    `Si fue usted, podrá votar a partir del ${time}, en este dispositivo y sin iniciar sesión.`,
+  notYou: 'Si no fue usted',
+  notYouHelp:
+    'Debe hacer su propia inscripción. Use otro dispositivo, o pida antes a la otra persona que guarde o imprima su clave. Después quite la clave e inscríbase aquí.',
+  onlyCopy:
+    'Puede que esta sea la única copia de la clave. Si la quita, la otra persona solo podrá votar aquí si vuelve a inscribirse a tiempo.',
+  deviceKey: 'La clave de este dispositivo',
   lookLater: 'Abra de nuevo esta página poco antes. Le dirá si está en la lista de votantes.',
 
   key: 'Su clave',

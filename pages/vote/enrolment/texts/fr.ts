@@ -70,6 +70,15 @@ export const TEXTS: Texts = {
   tryAgain: 'Réessayer',
   enrolled: 'Votre inscription est faite',
   enrolledHelp: (time) => `Vous pourrez voter à partir du ${time}, sur cet appareil et sans connexion.`,
+  somebodyEnrolled: 'Quelqu’un s’est inscrit sur cet appareil.',
+  ifYou: (time) =>
+    `Si c’était vous, vous pourrez voter à partir du ${time}, sur cet appareil et sans connexion.`,
+  notYou: 'Si ce n’était pas vous',
+  notYouHelp:
+    'Vous devez vous inscrire vous-même. Utilisez un autre appareil, ou demandez d’abord à l’autre personne d’enregistrer ou d’imprimer sa clé. Supprimez ensuite la clé et inscrivez-vous ici.',
+  onlyCopy:
+    'C’est peut-être le seul exemplaire de la clé. Si vous la supprimez, l’autre personne ne pourra voter ici que si elle se réinscrit à temps.',
+  deviceKey: 'La clé sur cet appareil',
   lookLater:
     'Ouvrez à nouveau cette page peu avant. Elle vous dira si vous êtes dans la liste des électeurs.',
 

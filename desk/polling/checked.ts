@@ -1,6 +1,7 @@
 /**
  * Decides whether this desk knows whose credential a strike names. It does if its own register has the credential under
- * this name, or if it has verified the code with which the voter gave up the credential.
+ * this name, or if it has scanned the voter's telephone code itself. A code in another registrar's file proves nothing,
+ * because the maker of the credentials can make codes for all of them.
  */
 import { toHex } from '../../base/index.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
@@ -15,9 +16,10 @@ export function uncheckedAmong(
   people: readonly KnownVoter[] = [],
 ): readonly KnownVoter[] {
   const own = new Map(people.map((person) => [person.credential, person]))
-  return voters.filter(({ name, about, credential, code }) => {
+  return voters.filter(({ name, about, credential, code, source }) => {
     const known = own.get(credential)
-    return code === undefined && (known?.name !== name || known.about !== about)
+    const isScanned = code !== undefined && source === undefined
+    return !isScanned && (known?.name !== name || known.about !== about)
   })
 }
 
@@ -48,6 +50,7 @@ export function checkLines(
 }
 
 /** Shows a voter's name, and says if this desk could not check it. */
-export function nameHtml(texts: Texts, { name, about }: KnownVoter, isUnchecked: boolean): Html {
-  return html`${foreign(name)} <span class="quiet">${foreign(about)}</span>${isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined}`
+export function nameHtml(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
+  const label = code === undefined ? undefined : `${texts.paper.station} `
+  return html`${foreign(name)} <span class="quiet">${label}${foreign(about)}</span>${isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined}`
 }

@@ -1,14 +1,14 @@
 /** Voters on paper whom several registrars must name: a file for the others, and taking over such a file. */
 import { csvLine, equalBytes, fromHex } from '../../base/index.ts'
-import { exchangeUuid } from '../../election/any/index.ts'
 import { type ElectionRecord, undecidedStrikes } from '../../ledger/index.ts'
-import { type Html, html } from '../../office/report/html.ts'
+import { foreign, type Html, html } from '../../office/report/html.ts'
 import { readHolders } from '../../office/voters/credentials-file.ts'
 import { CREDENTIAL_BYTES } from '../../office/voters/register.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
+import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, field, fileForm, hidden, readyText } from '../frame/parts.ts'
+import { actions, button, field, fileForm, form, hidden, readyText } from '../frame/parts.ts'
 import { namesText } from '../names.ts'
 import type { Town } from '../network/town.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
@@ -64,41 +64,63 @@ ${actions(button(t.takeOverButton, 'take-over', 'secondary'))}`,
 )}`
 }
 
+/** Offers to take back each file whose voters are still waiting. */
+export function sourcesHtml(
+  { texts }: Visit,
+  uuid: string,
+  waiting: readonly KnownVoter[],
+): Html | undefined {
+  const sources = [...new Set(waiting.flatMap(({ source }) => source ?? []))]
+  if (sources.length === 0) return undefined
+  return html`<ul class="rows">${sources.map(
+    (source) => html`<li class="batch">${foreign(source)}
+${form('paper', html`${hidden('election', uuid)}${hidden('source', source)}${button(texts.paper.untickFile, 'untick-file', 'plain')}`)}</li>`,
+  )}</ul>`
+}
+
 /** Maximum number of names in the message about a file that contradicts the register. */
 const NAMES_SHOWN = 8
 
-/** Takes over a file of another registrar, unless it contradicts `people`, this desk's register. Returns what is wrong with it. */
+/** Takes over a file of another registrar, unless a line is on no roll or contradicts `people`, this desk's register. Returns the fault. */
 export async function takeOver(
   { texts, town }: Visit,
-  { uuid, folder }: ElectionVisit,
+  election: ElectionVisit,
   people: readonly KnownVoter[],
   sent: Form,
 ): Promise<Mistakes> {
   const t = texts.paper
+  const { uuid, folder } = election
   const file = await sent.file('file')
   if (file === undefined) return { file: t.noFile }
   const voters = votersIn(file.bytes)
-  const [first] = voters ?? []
-  if (first === undefined) return { file: t.badFile }
-  // All credentials belong to one election, so the first one shows whether it is this one.
-  const { value, problem } = await town!.voter(uuid, fromHex(first.credential)!)
-  if (value === undefined) return { file: problem === undefined ? t.badFile : texts.errors['no-peer']! }
-  if (!value.isOnRoll && !(await isTicket(town!, uuid, fromHex(first.credential)!)))
-    return { file: t.otherElection }
-  const { voters: checked, contradicting } = checkLines(texts, uuid, voters!, people)
+  if (voters === undefined || voters.length === 0) return { file: t.badFile }
+  const own = new Set(people.map(({ credential }) => credential))
+  for (const credential of new Set(voters.map((voter) => voter.credential))) {
+    const isKnown = own.has(credential) || (await isOnARoll(town!, election, fromHex(credential)!))
+    if (isKnown !== true) return { file: isKnown === false ? t.otherElection : texts.errors['no-peer']! }
+  }
+  const { voters: checked, contradicting } = checkLines(texts, uuid, voters, people)
   if (contradicting.length > 0)
     return { file: t.contradicts(namesText(texts, contradicting.slice(0, NAMES_SHOWN))) }
-  await paperFileOf(folder).change((before) => ticked(before, checked))
+  // All these files are saved under one name, so the content tells them apart.
+  const source = `${file.name} (${versionOf(voters).slice(0, 6)})`
+  const imported = checked.map((voter) => ({ ...voter, source }))
+  await paperFileOf(folder).change((before) => ticked(before, imported))
   return {}
 }
 
-/** Whether a credential is on the roll of an exchange of this election. Then it is a ticket, and only registrars know whose. */
-async function isTicket(town: Pick<Town, 'voter'>, uuid: string, credential: Uint8Array): Promise<boolean> {
-  for (let number = 0; ; number++) {
-    const { value } = await town.voter(exchangeUuid(uuid, number), credential)
-    if (value === undefined) return false
-    if (value.isOnRoll) return true
+/** Whether a credential is on the roll, or is a ticket of an exchange that was held. Undefined if the network does not answer. */
+async function isOnARoll(
+  town: Pick<Town, 'voter'>,
+  { uuid, situation: { exchanges = [] } }: ElectionVisit,
+  credential: Uint8Array,
+): Promise<boolean | undefined> {
+  const held = exchanges.filter(({ record }) => record.phase === 'tallied')
+  for (const place of [uuid, ...held.map(({ record }) => record.draft.uuid)]) {
+    const { value } = await town.voter(place, credential)
+    if (value?.isOnRoll !== false) return value?.isOnRoll
   }
+  return false
 }
 
 /** Reads a file of another registrar; undefined if it is something else. */

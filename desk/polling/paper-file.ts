@@ -23,7 +23,13 @@ export interface PaperFile {
 }
 
 const VOTERS = z.array(
-  z.object({ name: z.string(), about: z.string(), credential: z.string(), code: z.string().optional() }),
+  z.object({
+    name: z.string(),
+    about: z.string(),
+    credential: z.string(),
+    code: z.string().optional(),
+    source: z.string().optional(),
+  }),
 )
 
 const SCHEMA = z.looseObject({
@@ -47,9 +53,14 @@ export function ticked(
   const known = new Set([...file.waiting, ...file.sent].map(({ credential }) => credential))
   const once = new Map(voters.map((voter) => [voter.credential, voter]))
   const added = [...once.values()].filter(({ credential }) => !known.has(credential))
+  // A tick of this desk replaces an imported one, so that it stays if the clerk takes back that file.
+  const kept = file.waiting.map((voter) => {
+    const again = once.get(voter.credential)
+    return again !== undefined && again.source === undefined ? again : voter
+  })
   return {
     ...file,
-    waiting: [...file.waiting, ...added],
+    waiting: [...kept, ...added],
     unclear: file.unclear.filter((name) => !found.includes(name)),
   }
 }
@@ -57,6 +68,11 @@ export function ticked(
 /** Takes back a tick. This is possible until the voter is struck off. */
 export function unticked(file: PaperFile, credential: string): PaperFile {
   return { ...file, waiting: file.waiting.filter((voter) => voter.credential !== credential) }
+}
+
+/** Takes back the ticks that came from one file of another registrar. */
+export function withoutSource(file: PaperFile, source: string): PaperFile {
+  return { ...file, waiting: file.waiting.filter((voter) => voter.source !== source) }
 }
 
 /** Notes that these voters are struck off. */

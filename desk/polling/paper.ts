@@ -13,9 +13,9 @@ import { comparingOf } from '../voters/compare.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
 import { lateHtml, lookForTwice } from './late.ts'
 import { FOUND_MAX, voterButton } from './look-up.ts'
-import { othersHtml, takeOver, takeOverHtml } from './others.ts'
+import { othersHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { paperCodesLink } from './paper-codes.ts'
-import { type PaperFile, paperFileOf, ticked, unticked } from './paper-file.ts'
+import { type PaperFile, paperFileOf, ticked, unticked, withoutSource } from './paper-file.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
 import { paperPeopleOf } from './people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from './search.ts'
@@ -101,7 +101,7 @@ ${
 }
 ${people === undefined || record.draft.registrars.length > 1 ? takeOverHtml(visit, uuid, mistakes) : undefined}
 ${paperCodesLink(visit, uuid)}
-${waitingHtml(visit, uuid, file, people)}
+${waitingHtml(visit, uuid, file, people)}${sourcesHtml(visit, uuid, file.waiting)}
 ${othersHtml(visit, election, record, file)}`,
   }
 }
@@ -184,8 +184,9 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const people = (await paperPeopleOf(election)) ?? []
   if (does === 'find') return screenOf(visit, election, await find(visit, election, people, sent))
   // A tick cannot be taken back while it is being struck off.
-  if (does === 'untick' && workingOf(visit, uuid) !== undefined) return { goTo }
+  if (does.startsWith('untick') && workingOf(visit, uuid) !== undefined) return { goTo }
   if (does === 'untick') await paper.change((file) => unticked(file, sent.text('voter')))
+  else if (does === 'untick-file') await paper.change((file) => withoutSource(file, sent.text('source')))
   else if (does === 'drop') await paper.change((file) => ticked(file, [], [sent.text('unclear')]))
   else if (sent.text('voter') !== '') {
     const chosen = people.filter(({ credential }) => credential === sent.text('voter'))

@@ -11,6 +11,8 @@ export interface KnownVoter {
   readonly credential: string
   /** The verified code with which a voter who is in no register gave up the credential. `about` is then the polling station. */
   readonly code?: string | undefined
+  /** The file of another registrar from which the voter was imported. Undefined if this desk ticked the voter off. */
+  readonly source?: string | undefined
 }
 
 /** A voter in the register of this desk. */

@@ -1,10 +1,10 @@
 /** Strikes off the collected voters: shows them once more, and wants the registrar's passphrase. An interrupted run goes on where it was, because voters who are struck off already are skipped. */
 
-import { fromHex } from '../../base/index.ts'
+import { fromHex, toHex } from '../../base/index.ts'
 import { isNumbers } from '../../election/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import { type Html, html } from '../../office/report/html.ts'
-import { strikePaperVoters } from '../../office/voters/strike.ts'
+import { requireAllStruck, strikePaperVoters } from '../../office/voters/strike.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
@@ -103,8 +103,11 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     place,
     async (person) => {
       try {
-        await strikePaperVoters(uuid, voters, paper.path, options, person)
-        await paper.change((before) => struckOff(before, waiting))
+        const { struck } = await strikePaperVoters(uuid, voters, paper.path, options, person)
+        const leftOut = new Set(struck?.leftOut.map(({ credential }) => toHex(credential)))
+        const done = waiting.filter(({ credential }) => !leftOut.has(credential))
+        await paper.change((before) => struckOff(before, done))
+        requireAllStruck(struck)
       } finally {
         town!.forget(uuid)
       }

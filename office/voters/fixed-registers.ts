@@ -6,18 +6,43 @@
  * fingerprint of a register. The fingerprint is an HMAC under the key, so the file says nothing about voters.
  */
 import { createHmac } from 'node:crypto'
+import { access, constants } from 'node:fs/promises'
+import { dirname } from 'node:path'
 import { toHex } from '../../base/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import { exists } from '../../node/home/home.ts'
+import type { Desk } from '../desk.ts'
 import { readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import type { Pen } from '../offices.ts'
 import { personKey } from './compare.ts'
 import type { Registered } from './register.ts'
 
-/** Returns whether a register can still be fixed: before the opening and the first strike, no ballot or voter on paper is known. */
-export function mayFixRegister({ phase, paper, tickets }: ElectionRecord): boolean {
-  return (phase === 'draft' || phase === 'frozen') && paper === undefined && tickets === undefined
+/** Returns whether a register can still be fixed: before the opening. A strike does not end that time, because one registrar alone can send it. */
+export function mayFixRegister({ phase }: ElectionRecord): boolean {
+  return phase === 'draft' || phase === 'frozen'
+}
+
+/** Warns if the registers of a roll cannot be noted. `key` is the path of the registrar's key. */
+export async function warnIfNotNoted(
+  key: string,
+  record: ElectionRecord,
+  desk: Pick<Desk, 'warn'>,
+): Promise<void> {
+  const warn = (reason: string): void =>
+    desk.warn(
+      `the register is not noted, because ${reason}. So psephos roll strike cannot check that it gets the same one; keep it where no other registrar can change it.`,
+    )
+  if (!mayFixRegister(record)) warn('the voting has begun')
+  else if (!(await canNote(key))) warn(`${key}.registers cannot be written`)
+}
+
+/** Whether the key's folder takes new files. Keys are often on read-only media. */
+function canNote(key: string): Promise<boolean> {
+  return access(dirname(key), constants.W_OK).then(
+    () => true,
+    () => false,
+  )
 }
 
 /** Returns a fingerprint that stays the same if a spreadsheet program sorts the register or saves it in another way. */
@@ -33,13 +58,14 @@ async function notesOf(key: string): Promise<readonly string[]> {
   return (await exists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n').filter(Boolean) : []
 }
 
-/** Notes the fingerprints of the registers of a roll. `key` is the path of the registrar's key. */
+/** Notes the fingerprints of the registers of a roll, unless the folder of the key is read-only. */
 export async function fixRegisters(
   key: string,
   uuid: string,
   rollHash: Uint8Array,
   fingerprints: readonly string[],
 ): Promise<void> {
+  if (!(await canNote(key))) return
   const added = fingerprints.map((fingerprint) => `${uuid} ${toHex(rollHash)} ${fingerprint}`)
   const notes = new Set([...(await notesOf(key)), ...added])
   await replaceFile(`${key}.registers`, `${[...notes].join('\n')}\n`, 0o600)

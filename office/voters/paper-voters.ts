@@ -24,7 +24,7 @@ export interface PaperVoter {
   readonly others?: readonly Uint8Array[]
   /** How the register calls the voter, if the file does not have this name. */
   readonly registered?: string
-  /** Whether the file has only a public credential, and no register says whose it is. */
+  /** Whether the file has only a public credential or a telephone code, and no register says whose it is. */
   readonly isNameless?: boolean
 }
 
@@ -53,7 +53,7 @@ export async function readPaperVoters(
     const code = readPaperCode(voter.name, { uuid, station: options.station })
     if (code !== undefined) {
       if ('fault' in code) codeFaults.push(`line ${list.lines[i]}: ${code.fault}`)
-      else voters.set(toHex(code.credential), { name: toHex(code.credential), credential: code.credential })
+      else voters.set(toHex(code.credential), byCredential(code.credential, holderOf(code.credential)))
       continue
     }
     const bare = fromHex(voter.name, CREDENTIAL_BYTES)
@@ -107,7 +107,8 @@ function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Per
   }
 }
 
-function listed(faults: readonly string[]): string {
+/** Joins the first faults, and counts the others. */
+export function listed(faults: readonly string[]): string {
   const more = faults.length > PAPER_FAULTS_MAX ? `; and ${faults.length - PAPER_FAULTS_MAX} more` : ''
   return `${faults.slice(0, PAPER_FAULTS_MAX).join('; ')}${more}`
 }

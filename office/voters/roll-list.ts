@@ -5,6 +5,7 @@ import type { ElectionRecord } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { usageError } from '../error.ts'
 import { type ComparedVoter, compareNumbers, comparePeople, quotedNames } from './compare.ts'
+import { warnIfNotNoted } from './fixed-registers.ts'
 import { type Registered, readRegister } from './register.ts'
 import type { VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
@@ -26,11 +27,11 @@ export interface Comparison {
   readonly registers: readonly (readonly Registered[])[]
 }
 
-/** Compares as much as the options allow, and throws if something differs. `record` is the roll's election, if it is known. */
+/** Compares as much as the options allow, and throws if something differs. `record` is the roll's election, if it is known. With the `key` of a signer, warns if the registers cannot be noted. */
 export async function compareWithList(
   { file, entries }: { readonly file: string; readonly entries: readonly RollEntry[] },
   record: ElectionRecord | undefined,
-  options: ListOptions,
+  options: ListOptions & { readonly key?: string },
   desk: Desk,
 ): Promise<Comparison> {
   const { voters: path, register: files = [] } = options
@@ -50,5 +51,6 @@ export async function compareWithList(
     desk.warn(
       `${withoutTicket.length} voters of this weight have no ticket for this exchange: ${quotedNames(withoutTicket)}. Make sure that they are in another group, or did not enrol.`,
     )
+  if (options.key !== undefined && record !== undefined) await warnIfNotNoted(options.key, record, desk)
   return { compared: 'people', people, registers }
 }

@@ -13,6 +13,8 @@ import {
   signTransaction,
   splitStrikes,
   splitTicketStrikes,
+  type TransactionOf,
+  type Unsigned,
 } from '../../ledger/index.ts'
 import { type Desk, slowProgress } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
@@ -20,7 +22,7 @@ import type { Connection } from '../network.ts'
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
 import { send } from '../transact.ts'
 import { fingerprintOf, fixedRegisters } from './fixed-registers.ts'
-import { type PaperVoter, readPaperVoters } from './paper-voters.ts'
+import { listed, type PaperVoter, readPaperVoters } from './paper-voters.ts'
 import { readRegister } from './register.ts'
 import type { VoterOptions } from './voter-list.ts'
 
@@ -34,6 +36,12 @@ export interface StrikeOptions extends OfficeOptions, VoterOptions {
 interface Struck {
   readonly lists: number
   readonly record: ElectionRecord
+  /** The voters who are on no roll. They do not keep the others from being struck off. */
+  readonly leftOut: readonly LeftOut[]
+}
+
+interface LeftOut extends PaperVoter {
+  readonly code: 'unknown-credential' | 'unknown-ticket'
 }
 
 /** Lists that are sent before the next wait; they take some blocks. */
@@ -53,7 +61,21 @@ export async function strikeVoters(
   desk: Desk,
 ): Promise<Strike> {
   const voters = await readPaperVoters(uuid, file, options.register ?? [], options, desk)
-  return strikePaperVoters(uuid, voters, file, options, desk)
+  const strike = await strikePaperVoters(uuid, voters, file, options, desk)
+  requireAllStruck(strike.struck)
+  return strike
+}
+
+/** Fails with the names of the voters who were left out. */
+export function requireAllStruck(struck: Struck | undefined): void {
+  const [first] = struck?.leftOut ?? []
+  if (first === undefined) return
+  const faults = struck!.leftOut.map(({ name, credential, code }) =>
+    code === 'unknown-ticket'
+      ? `"${name}" is not on the roll of this election or of its exchanges; is this the register of an exchange that was held?`
+      : `"${name}" is not on the roll of this election: the credential ${toHex(credential)} is not on the roll`,
+  )
+  throw new OfficeError(first.code, `${listed(faults)}. You have struck off all other voters of the list`)
 }
 
 /** Asks, and strikes these voters off. `source` says where their names are, for the question. */
@@ -118,7 +140,7 @@ function namesText(voters: readonly PaperVoter[]): readonly string[] {
     ...(nameless === 0
       ? []
       : [
-          `NOT CHECKED: whose ballots ${nameless} of them are. The file has only their credentials, and no register names them.`,
+          `NOT CHECKED: whose ballots ${nameless} of them are. The file has only their credentials or telephone codes, and no register names them.`,
         ]),
   ]
 }
@@ -127,6 +149,8 @@ function namesText(voters: readonly PaperVoter[]): readonly string[] {
 interface Named {
   readonly credentials: readonly PaperVoter[]
   readonly tickets: readonly PaperVoter[]
+  /** The exchanges that were held. */
+  readonly held: readonly ElectionRecord[]
 }
 
 /** Looks up which voters are on the roll itself. Only a roll from an exchange leaves others. Of several tickets of a voter, the one of an exchange that was held counts. */
@@ -138,7 +162,7 @@ async function bothKinds(
 ): Promise<Named> {
   const exchanges = orFail(await client.exchanges(election))
   if (exchanges.length === 0 && voters.every(({ others }) => others === undefined))
-    return { credentials: voters, tickets: [] }
+    return { credentials: voters, tickets: [], held: [] }
   const { uuid } = election.record.draft
   const held = exchanges.map(({ read }) => read.record).filter(({ phase }) => phase === 'tallied')
   const tell = slowProgress(desk)
@@ -153,11 +177,10 @@ async function bothKinds(
     let credential = await onRollOf(uuid)
     const kind = credential === undefined && exchanges.length > 0 ? tickets : credentials
     if (others.length > 0) for (const { draft } of held) credential ??= await onRollOf(draft.uuid)
-    // The ledger refuses a credential that is on no roll, and the error names the voter.
     kind.push({ name, credential: credential ?? first })
     tell(() => `${i + 1} of ${voters.length} voters looked up`)
   }
-  return { credentials, tickets }
+  return { credentials, tickets, held }
 }
 
 function ticketsText(tickets: number): readonly string[] {
@@ -183,7 +206,7 @@ function requireOpen({ phase, draft }: ElectionRecord): void {
 async function strikeOff(
   connection: Pick<Connection, 'client' | 'trust'>,
   before: ElectionRecord,
-  { credentials, tickets }: Named,
+  { credentials, tickets, held }: Named,
   { publicKey, privateKey }: Pen,
   timeoutS: number,
   desk: Desk,
@@ -192,46 +215,77 @@ async function strikeOff(
   const number = draft.registrars.findIndex((key) => equalBytes(key, publicKey))
   const listsIn = ({ paper, tickets }: ElectionRecord): number =>
     (paper?.lists[number] ?? 0) + (tickets?.lists[number] ?? 0)
-  const keysOf = (voters: readonly PaperVoter[]): readonly Uint8Array[] =>
-    voters.map(({ credential }) => credential)
+  const keysOf = (voters: readonly PaperVoter[]): readonly Uint8Array[] => [
+    ...new Map(voters.map(({ credential }) => [toHex(credential), credential])).values(),
+  ]
   const lists = [
     ...splitStrikes(draft.uuid, publicKey, keysOf(credentials)),
     ...splitTicketStrikes(draft.uuid, publicKey, keysOf(tickets)),
   ]
+  const names = new Map([...credentials, ...tickets].map(({ name, credential }) => [toHex(credential), name]))
+  const leftOut: LeftOut[] = []
   let sent = 0
   let record = before
   for (const [i, list] of lists.entries()) {
-    const transaction = signTransaction(connection.trust.networkId, list, privateKey)
-    try {
-      await send(connection, [transaction])
-      sent += 1
-    } catch (error) {
-      if (!(error instanceof OfficeError && error.code === 'already-struck'))
-        throw explained(error, [...credentials, ...tickets])
-    }
+    const { isSent, unknown } = await sendKnown(connection, list, held, privateKey)
+    if (isSent) sent += 1
+    const code = list.kind === 'rollStrike' ? 'unknown-credential' : 'unknown-ticket'
+    for (const credential of unknown) leftOut.push({ name: names.get(toHex(credential))!, credential, code })
     if ((i + 1) % LISTS_AT_ONCE !== 0 && i + 1 < lists.length) continue
     const isDone = (now: ElectionRecord): boolean => listsIn(now) >= listsIn(before) + sent
     record = orFail(await connection.client.waitFor(draft.uuid, isDone, timeoutS * 1000)).record
     desk.progress(`list ${i + 1} of ${lists.length} is final`)
   }
-  return { record, lists: sent }
+  return { record, lists: sent, leftOut }
 }
 
-/** Adds the voter's name to an error about a credential or ticket, and what to do if the network is too old for tickets. */
-function explained(error: unknown, voters: readonly PaperVoter[]): unknown {
-  if (!(error instanceof OfficeError)) return error
-  if (error.code === 'wrong-version')
-    return new OfficeError(
+type List = Unsigned<TransactionOf<'rollStrike'>> | Unsigned<TransactionOf<'ticketStrike'>>
+
+/** Sends a list. If the network refuses it for a voter on no roll, looks up all its voters and sends the known ones. */
+async function sendKnown(
+  connection: Pick<Connection, 'client' | 'trust'>,
+  list: List,
+  held: readonly ElectionRecord[],
+  privateKey: Pen['privateKey'],
+): Promise<{ readonly isSent: boolean; readonly unknown: readonly Uint8Array[] }> {
+  try {
+    return { isSent: await sendList(connection, list, privateKey), unknown: [] }
+  } catch (error) {
+    if (!(error instanceof OfficeError && ['unknown-credential', 'unknown-ticket'].includes(error.code)))
+      throw error
+  }
+  const [keys, places] =
+    list.kind === 'rollStrike'
+      ? [list.credentials, [list.uuid]]
+      : [list.tickets, held.map(({ draft }) => draft.uuid)]
+  const [known, unknown]: [Uint8Array[], Uint8Array[]] = [[], []]
+  for (const key of keys) {
+    let isOnRoll = false
+    for (const place of places) isOnRoll ||= orFail(await connection.client.voter(place, key)).isOnRoll
+    const kind = isOnRoll ? known : unknown
+    kind.push(key)
+  }
+  const rest = list.kind === 'rollStrike' ? { ...list, credentials: known } : { ...list, tickets: known }
+  return { isSent: known.length > 0 && (await sendList(connection, rest, privateKey)), unknown }
+}
+
+/** Signs and sends a list. Returns false if it has no new voter. */
+async function sendList(
+  connection: Pick<Connection, 'client' | 'trust'>,
+  list: List,
+  privateKey: Pen['privateKey'],
+): Promise<boolean> {
+  try {
+    await send(connection, [signTransaction(connection.trust.networkId, list, privateKey)])
+    return true
+  } catch (error) {
+    if (!(error instanceof OfficeError)) throw error
+    if (error.code === 'already-struck') return false
+    if (error.code !== 'wrong-version') throw error
+    throw new OfficeError(
       error.code,
       'the network does not know tickets yet: its validators must decide on protocol version 3 (psephos governance propose upgrade). Until then, only voters who bring their credential can vote on paper',
       error,
     )
-  if (error.code !== 'unknown-credential' && error.code !== 'unknown-ticket') return error
-  const voter = voters.find(({ credential }) => error.message.includes(toHex(credential)))
-  if (voter === undefined) return error
-  const where =
-    error.code === 'unknown-ticket'
-      ? 'on the roll of this election or of its exchanges; is this the register of an exchange that was held?'
-      : 'on the roll of this election:'
-  return new OfficeError(error.code, `"${voter.name}" is not ${where} ${error.message}`, error)
+  }
 }

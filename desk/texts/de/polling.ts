@@ -146,6 +146,7 @@ export const PAPER: Texts['paper'] = {
   latest: (count) => `Die letzten ${count}:`,
   untick: 'Zurücknehmen',
   untickName: (name) => `${name} zurücknehmen`,
+  untickFile: 'Alle Haken aus dieser Datei zurücknehmen',
   goOn: (count) => (count === 1 ? '1 Wähler noch einmal ansehen' : `${count} Wähler noch einmal ansehen`),
   struck: (count) =>
     count === 1 ? 'Sie haben 1 Wähler gestrichen.' : `Sie haben ${count} Wähler gestrichen.`,
@@ -159,6 +160,7 @@ export const PAPER: Texts['paper'] = {
       : `${count} Namen von Ihren Listen müssen noch gefunden werden. Das können Sie danach tun, und diese Wähler dann streichen.`,
   rankings:
     'Rangfolgen und Noten auf Papier werden nicht mitgezählt. Das Ergebnis enthält nur die elektronischen und kann deshalb nicht sagen, wer gewonnen hat. Wenn Sie Wähler streichen, müssen Sie die elektronischen Stimmzettel und die auf Papier selbst zusammen auszählen.',
+  station: 'Wahllokal:',
   unchecked: '(nicht geprüft)',
   uncheckedStory:
     'Das Programm kann die markierten Namen nicht prüfen. Sie stammen aus der Datei einer anderen Registerstelle, und die Codes daneben könnten anderen Personen gehören. Deren Stimmzettel würden dann nicht zählen.',
@@ -190,7 +192,7 @@ export const PAPER: Texts['paper'] = {
   contradicts: (names) =>
     `Diese Datei stimmt nicht mit dem Register auf diesem Computer überein, zum Beispiel hier: ${names}. Sie könnte die Stimmzettel anderer Personen aus der Zählung nehmen. Es wurde niemand abgehakt. Rufen Sie die anderen Registerstellen an.`,
   otherElection:
-    'Die Wähler in dieser Datei stehen nicht im Verzeichnis dieser Abstimmung. Bitten Sie um die richtige Datei.',
+    'Diese Datei enthält Wähler, die nicht im Verzeichnis dieser Abstimmung stehen. Es wurde niemand abgehakt. Bitten Sie um die richtige Datei.',
 
   lateTitle: 'Die Stimmabgabe ist beendet',
   allDone: 'Alle abgehakten Wähler wurden rechtzeitig gestrichen. Niemand hat zweimal abgestimmt.',

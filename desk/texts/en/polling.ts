@@ -146,6 +146,7 @@ export const PAPER = {
   latest: (count: number) => `The last ${count}:`,
   untick: 'Take back',
   untickName: (name: string) => `Take back ${name}`,
+  untickFile: 'Take back all ticks from this file',
   goOn: (count: number): string =>
     count === 1 ? 'Look at 1 voter once more' : `Look at ${count} voters once more`,
   struck: (count: number): string =>
@@ -158,6 +159,7 @@ export const PAPER = {
     `${count === 1 ? '1 name' : `${count} names`} from your lists still must be found. You can do that afterwards, and strike off these voters then.`,
   rankings:
     'Rankings and grades on paper are not counted in. The result has only the electronic ones, so it cannot say who has won. If you strike off voters, you must count the electronic and the paper ballots together yourself.',
+  station: 'Polling station:',
   unchecked: '(not checked)',
   uncheckedStory:
     'This desk cannot check the names that are marked. They come from another registrar’s file, and the codes beside them could belong to other people. Those people’s ballots would then not count.',
@@ -186,7 +188,8 @@ export const PAPER = {
   badFile: 'This is not a file with voters on paper. Ask the other registrar for it again.',
   contradicts: (names: string) =>
     `This file does not agree with the register on this desk, for example here: ${names}. It could take other people’s ballots out of the count. No voter was ticked off. Call the other registrars.`,
-  otherElection: 'The voters in this file are not on the list of this election. Ask for the right file.',
+  otherElection:
+    'This file has voters who are not on the list of this election. No voter was ticked off. Ask for the right file.',
 
   lateTitle: 'The voting is over',
   allDone: 'All voters who were ticked off were struck off in time. Nobody has voted twice.',

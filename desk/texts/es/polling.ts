@@ -142,6 +142,7 @@ export const PAPER: Texts['paper'] = {
   latest: (count) => `Los últimos ${count}:`,
   untick: 'Quitar la marca',
   untickName: (name) => `Quitar la marca a ${name}`,
+  untickFile: 'Quitar todas las marcas de este archivo',
   goOn: (count) => `Revisar a ${voters(count)} una vez más`,
   struck: (count) => `Ha tachado a ${voters(count)}.`,
 
@@ -154,6 +155,7 @@ export const PAPER: Texts['paper'] = {
       : `Quedan ${count} nombres de sus listas por aclarar. Puede hacerlo después y tachar entonces a esos votantes.`,
   rankings:
     'Las ordenaciones y las valoraciones en papel no se cuentan. El resultado solo tiene las electrónicas, así que no puede decir quién ha ganado. Si tacha a votantes, tendrá que contar usted juntas las papeletas electrónicas y las de papel.',
+  station: 'Mesa electoral:',
   unchecked: '(sin comprobar)',
   uncheckedStory:
     'El programa no puede comprobar los nombres señalados. Vienen del archivo de otro responsable, y los códigos que los acompañan podrían ser de otras personas. Las papeletas de esas personas no contarían.',
@@ -183,7 +185,7 @@ export const PAPER: Texts['paper'] = {
   contradicts: (names) =>
     `Este archivo no coincide con el registro de este ordenador, por ejemplo aquí: ${names}. Podría quitar del recuento las papeletas de otras personas. No se ha marcado a ningún votante. Llame a los demás responsables.`,
   otherElection:
-    'Los votantes de este archivo no están en la lista de esta votación. Pida el archivo correcto.',
+    'Este archivo tiene votantes que no están en la lista de esta votación. No se ha marcado a ningún votante. Pida el archivo correcto.',
 
   lateTitle: 'La votación ha terminado',
   allDone: 'Todos los votantes marcados se tacharon a tiempo. Nadie ha votado dos veces.',

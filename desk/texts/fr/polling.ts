@@ -148,6 +148,7 @@ export const PAPER: Texts['paper'] = {
   latest: (count) => `Les ${count} derniers :`,
   untick: 'Décocher',
   untickName: (name) => `Décocher ${name}`,
+  untickFile: 'Décocher tous les électeurs de ce fichier',
   goOn: (count) => `Revoir ${voters(count)} une dernière fois`,
   struck: (count) => `Vous avez rayé ${voters(count)}.`,
 
@@ -158,6 +159,7 @@ export const PAPER: Texts['paper'] = {
     `Noms de vos listes qu’il faut encore trouver : ${count}. Vous pourrez le faire ensuite, et rayer alors ces électeurs.`,
   rankings:
     'Les classements et les mentions sur papier ne sont pas comptés. Le résultat ne contient que les bulletins électroniques et ne peut donc pas dire qui a gagné. Si vous rayez des électeurs, vous devrez compter vous-même ensemble les bulletins électroniques et les bulletins papier.',
+  station: 'Bureau de vote :',
   unchecked: '(non vérifié)',
   uncheckedStory:
     'Le programme ne peut pas vérifier les noms signalés. Ils viennent du fichier d’un autre responsable, et les codes associés pourraient appartenir à d’autres personnes. Les bulletins de ces personnes ne compteraient alors pas.',
@@ -186,7 +188,8 @@ export const PAPER: Texts['paper'] = {
   badFile: 'Ce n’est pas un fichier d’électeurs sur papier. Redemandez-le à l’autre responsable.',
   contradicts: (names) =>
     `Ce fichier ne correspond pas au registre de cet ordinateur, par exemple ici : ${names}. Il pourrait retirer du décompte les bulletins d’autres personnes. Aucun électeur n’a été coché. Appelez les autres responsables.`,
-  otherElection: 'Les électeurs de ce fichier ne sont pas sur la liste de ce vote. Demandez le bon fichier.',
+  otherElection:
+    'Ce fichier contient des électeurs qui ne sont pas sur la liste de ce vote. Aucun électeur n’a été coché. Demandez le bon fichier.',
 
   lateTitle: 'Le vote est terminé',
   allDone: 'Tous les électeurs cochés ont été rayés à temps. Personne n’a voté deux fois.',

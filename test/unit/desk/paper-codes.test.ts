@@ -83,7 +83,7 @@ describe('the desk of a polling station', () => {
       )
     }))
 
-  it('passes a code on to the other registrars, whose desks verify it again', () =>
+  it('passes a code on to the other registrars, whose desks verify it but cannot tell who made it', () =>
     atADesk(async (scene) => {
       const [ada = ''] = await anOpenElection(scene)
       const place = join(scene.folder, 'elections', election)
@@ -101,6 +101,6 @@ describe('the desk of a polling station', () => {
       assert.match(await takeOver(file.replace('Room 3', 'Room 4')), /does not agree/)
       const taken = await takeOver(file)
       assert.match(taken, /1 voter is ticked off/)
-      assert.doesNotMatch(taken, /not checked/)
+      assert.match(taken, /not checked/)
     }))
 })

@@ -56,7 +56,7 @@ export const LIMITS: readonly PlantedBug[] = [
   {
     name: 'drafts-without-end',
     rule: 'an administrator has a share of the live elections',
-    edits: [{ file: 'ledger/new-draft.ts', find: 'faultOfShare(state, administrator) ??', replace: '' }],
+    edits: [{ file: 'ledger/draft-places.ts', find: 'if (own + needed > share)', replace: 'if (false)' }],
     convictedBy: ['limits'],
     profile: 'draft-flood',
     seeds: { from: 1, count: 1 },

@@ -14,7 +14,7 @@ import { nameHtml, uncheckedAmong } from './checked.ts'
 import { lateHtml, lookForTwice } from './late.ts'
 import { FOUND_MAX, voterButton } from './look-up.ts'
 import { othersHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
-import { paperCodesLink } from './paper-codes.ts'
+import { hasNamelessCodes, paperCodesLink } from './paper-codes.ts'
 import { type PaperFile, paperFileOf, ticked, unticked, withoutSource } from './paper-file.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
 import { paperPeopleOf } from './people.ts'
@@ -182,6 +182,10 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   }
   const paper = paperFileOf(folder)
   const people = (await paperPeopleOf(election)) ?? []
+  // An unclear name comes from a list, so that voter already has a ballot and must still be struck off.
+  const isBarred = (file: PaperFile): boolean => sent.text('unclear') === '' && hasNamelessCodes(file, people)
+  const barred = { mistakes: { name: visit.texts.paperCodes.afterCodes } }
+  if (does === 'find' && isBarred(await paper.read())) return screenOf(visit, election, barred)
   if (does === 'find') return screenOf(visit, election, await find(visit, election, people, sent))
   // A tick cannot be taken back while it is being struck off.
   if (does.startsWith('untick') && workingOf(visit, uuid) !== undefined) return { goTo }
@@ -190,7 +194,10 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   else if (does === 'drop') await paper.change((file) => ticked(file, [], [sent.text('unclear')]))
   else if (sent.text('voter') !== '') {
     const chosen = people.filter(({ credential }) => credential === sent.text('voter'))
-    await paper.change((file) => ticked(file, chosen, [sent.text('unclear')]))
+    const after = await paper.change((file) =>
+      isBarred(file) ? file : ticked(file, chosen, [sent.text('unclear')]),
+    )
+    if (isBarred(after)) return screenOf(visit, election, barred)
     // The next voter is waiting.
     return { goTo: `${goTo}#name` }
   } else {

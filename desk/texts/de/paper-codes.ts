@@ -20,4 +20,15 @@ export const PAPER_CODES: typeof English = {
     'Dieser Code ist beschädigt oder für eine andere Abstimmung oder ein anderes Wahllokal. Vergleichen Sie den Namen des Wahllokals auf dem Telefon, und lassen Sie einen neuen Code erzeugen. Geben Sie noch keinen Stimmzettel aus.',
   again: 'Dieser Code wurde schon angenommen. Geben Sie keinen zweiten Stimmzettel aus.',
   notOnRoll: 'Dieser Code gehört niemandem, der hier abstimmen darf. Geben Sie keinen Stimmzettel aus.',
+  oneDesk:
+    'Nehmen Sie Codes nur an, wenn jeder Stimmzettel dieser Abstimmung an diesem Arbeitsplatz abgehakt wird, bevor er ausgegeben wird. Dieser Arbeitsplatz sieht nicht, wen andere abhaken. Bei mehreren Wahllokalen oder bei Briefwahl könnte ein Wähler überall einen Stimmzettel bekommen. Wenn der Arbeitsplatz nicht weiß, wem ein Code gehört, nimmt er entweder Codes oder Namen an. Nach dem ersten Code können Wähler ohne Code dann nicht auf Papier abstimmen.',
+  onlyQuestion: 'Bekommen Wähler nur an diesem Arbeitsplatz einen Stimmzettel?',
+  only: 'Ja, nur hier',
+  notOnly: 'Nein, oder ich weiß es nicht',
+  noCodes:
+    'Nehmen Sie keine Codes an. Haken Sie die Wähler nach Namen ab, und setzen Sie jeden Wähler auf die Liste nur eines Wahllokals.',
+  afterNames:
+    'Es wurden schon Wähler nach Namen abgehakt, und diese Person könnte darunter sein. Geben Sie für diesen Code keinen Stimmzettel aus. Fragen Sie nach dem Namen.',
+  afterCodes:
+    'Es wurden schon Wähler mit einem Code abgehakt, und diese Person könnte darunter sein. Geben Sie ohne Code keinen Stimmzettel aus. Wenn schon Stimmzettel nach Namen ausgegeben wurden, haken Sie diese Wähler mit einer Liste ab, und sagen Sie es der Wahlleitung.',
 }

@@ -99,7 +99,12 @@ describe("a desk with another registrar's file of voters on paper", () => {
     atADesk(async (scene) => {
       const { browser } = scene
       prepare(scene)
-      await browser.send('paper-codes', { election, station: 'Room 3', code: codeOf('Cy', 'Room 3') })
+      await browser.send('paper-codes', {
+        election,
+        station: 'Room 3',
+        code: codeOf('Cy', 'Room 3'),
+        only: 'yes',
+      })
       const page = await takeOver(browser, ...PEOPLE.map((name) => lineOf(name)))
       const source = /name="source" value="([^"]+)"/.exec(page)?.[1] ?? ''
       const { text } = await browser.send('paper', { election, does: 'untick-file', source })

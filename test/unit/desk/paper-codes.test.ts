@@ -55,7 +55,7 @@ describe('the desk of a polling station', () => {
       const code = (station: string, credential = ada): string =>
         paperCodeText(createPaperCode(election, station, credential, seededRandom('a code')))
       const send = async (text: string, station = 'Room 3'): Promise<string> =>
-        (await browser.send('paper-codes', { election, station, code: text })).text
+        (await browser.send('paper-codes', { election, station, code: text, only: 'yes' })).text
       assert.match((await browser.open(`paper?election=${election}`)).text, /href="paper-codes\?election=/)
       assert.match(await send(code('Room 3'), ' '), /Type the name or number of your polling station/)
       assert.match(await send('Ada'), /This is not the code of a voter on paper/)
@@ -90,7 +90,7 @@ describe('the desk of a polling station', () => {
       await rm(join(place, 'credentials/register.csv'))
       const browser = await scene.restart()
       const code = paperCodeText(createPaperCode(election, 'Room 3', ada, seededRandom('a code')))
-      await browser.send('paper-codes', { election, station: 'Room 3', code })
+      await browser.send('paper-codes', { election, station: 'Room 3', code, only: 'yes' })
       const { text } = await browser.open(`strike?election=${election}`)
       const seen = /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
       await browser.send('strike', { election, seen, passphrase: PASSPHRASE })

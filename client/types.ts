@@ -112,6 +112,8 @@ export interface FinalisedBlock extends api.ReadAt {
 export interface Submission {
   readonly peer: PeerName
   readonly outcomes: readonly SubmitOutcome[]
+  /** How many other addresses were tried and did not answer. Absent if all answered. */
+  readonly silent?: number
 }
 
 /** What a receipt proves. */

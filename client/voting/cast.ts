@@ -6,7 +6,7 @@
 import type { Random } from '../../crypto/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../election/index.ts'
 import { type BallotQuestion, encodeTransaction } from '../../ledger/index.ts'
-import type { OfferedTransaction, PeerName, SubmitOutcome } from '../../network/index.ts'
+import type { PeerName } from '../../network/index.ts'
 import type { CastBallot, CastOptions } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import {
@@ -18,10 +18,10 @@ import {
   RESUBMIT_AFTER_MS,
 } from '../limits.ts'
 import { type ProvedBallot, type Reader, readBallot, readFinal } from '../reads.ts'
+import { checkClaim, type Delivery, deliver } from './delivery.ts'
 import type { KeptBallots } from './kept.ts'
 import { createLookout } from './lookout.ts'
 import { createReceipt } from './receipt.ts'
-import { fateOf, isTaken, submit } from './submit.ts'
 
 /** What voting needs beyond reading. */
 export interface VotingReader extends Reader {
@@ -203,17 +203,6 @@ function keepingWith({ kept, onWarning }: VotingReader): Keeping {
   }
 }
 
-/** What the peers have answered about a ballot so far. */
-interface Delivery {
-  readonly takenBy: Set<string>
-  /** Number of requests that some peer has not answered yet. */
-  underWay: number
-  /** Why all peers that answered refuse the ballot. */
-  refusal?: PsephosError
-  /** The most recent problem. */
-  trouble?: string
-}
-
 /** Submits the ballot repeatedly until it is proved to be on the board or the time is over. A slow peer delays nobody. */
 async function submitUntilFinal(
   reader: Reader,
@@ -226,10 +215,11 @@ async function submitUntilFinal(
     bytes: encodeTransaction({ kind: 'ballot', ballot }),
     ...(accelerator && { accelerator }),
   }
-  const delivery: Delivery = { takenBy: new Set(), underWay: 0 }
+  const delivery: Delivery = { takenBy: new Set(), underWay: 0, isClaimed: false, isChecking: false }
   const lookout = createLookout(finalityOf(reader, ballot), (text) => {
     delivery.trouble = text
   })
+  const question = questionAbout(ballot)
   const from = now()
   let submitAgainAt = from
   for (let attempt = 1; ; ) {
@@ -239,6 +229,7 @@ async function submitUntilFinal(
       void deliver(reader, offered, delivery, onProgress)
     }
     await Promise.race([lookout.isOver, sleep(pauseAfter(now() - from, deadline - now()))])
+    void checkClaim(reader, question, delivery)
     const isLate = now() >= deadline
     const cast = await lookout.look(isLate || delivery.refusal !== undefined)
     if (cast !== undefined) {
@@ -256,41 +247,11 @@ function pauseAfter(waitedMs: number, leftMs: number): number {
   return Math.min(pause, Math.max(POLL_INTERVAL_MS, leftMs))
 }
 
-function notFinal(id: string, timeoutMs: number, { takenBy, trouble }: Delivery): PsephosError {
+function notFinal(id: string, timeoutMs: number, { takenBy, trouble, claim }: Delivery): PsephosError {
   const who = takenBy.size === 0 ? 'no peer accepted it' : `accepted by ${[...takenBy].join(', ')}`
+  const said =
+    claim === undefined ? '' : `; peer ${claim.peer} says without proof: ${claim.code}: ${claim.detail}`
   const last = trouble === undefined ? '' : `; last problem: ${trouble}`
-  const text = `ballot ${id} was not final after ${timeoutMs} ms (${who})${last}. It may still become final. Vote again, through other peers if you can: this ballot is then finished first, so that the new one counts`
+  const text = `ballot ${id} was not final after ${timeoutMs} ms (${who})${said}${last}. It may still become final. Vote again, through other peers if you can: this ballot is then finished first, so that the new one counts`
   return new PsephosError('not-final-in-time', text)
-}
-
-/** Sends the ballot to peers, first to those that have not accepted it yet, and records their answers. Never fails. */
-async function deliver(
-  reader: Reader,
-  offered: OfferedTransaction,
-  delivery: Delivery,
-  onProgress: Attempt['onProgress'],
-): Promise<void> {
-  const { takenBy } = delivery
-  const onAnswer = (peer: string, [outcome]: readonly SubmitOutcome[]): void => {
-    if (outcome === undefined) return
-    if (!isTaken(outcome)) onProgress({ step: 'refused', peer, ...outcome })
-    else if (!takenBy.has(peer)) onProgress({ step: 'accepted', peer, peers: takenBy.add(peer).size })
-  }
-  delivery.underWay++
-  try {
-    const { refusals } = fateOf(await submit(reader, [offered], onAnswer, takenBy), 0)
-    const refusal = refusals.find(({ code }) => code !== 'busy')
-    if (takenBy.size === 0 && refusal !== undefined) delivery.refusal = refusalOf(refusal)
-  } catch (error) {
-    const isFinal = error instanceof PsephosError && error.code !== 'no-peer' && takenBy.size === 0
-    if (isFinal) delivery.refusal = error
-    else delivery.trouble = error instanceof Error ? error.message : String(error)
-  }
-  delivery.underWay--
-}
-
-function refusalOf({ code, detail, peer }: SubmitOutcome & { readonly peer: string }): PsephosError {
-  const text = `${code}: ${detail} (peer ${peer})`
-  if (code === 'unknown-credential' || code === 'struck-off') return new PsephosError(code, text)
-  return new PsephosError(code === 'not-open' || code === 'wrong-phase' ? 'not-open' : 'refused', text)
 }

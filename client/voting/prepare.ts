@@ -25,6 +25,7 @@ import type { CertifiedElection } from '../types.ts'
 import { castBallot, type SignedBallot, type VotingReader } from './cast.ts'
 import { certifiedPart } from './certified-part.ts'
 import { createChallenge } from './challenge.ts'
+import { struckOff } from './delivery.ts'
 import { encryptAnswers } from './encrypt.ts'
 
 /** Parses the private credential that a voter typed, for an election. Returns its secret and its public part. */
@@ -89,11 +90,7 @@ export async function prepareBallot(
       'unknown-credential',
       `this credential is not on the roll of election ${uuid}. Compare it with your letter again: capital and small letters differ. If it is the same, it is for another election`,
     )
-  if (countingIn(counting).isStruckOff)
-    throw new PsephosError(
-      'struck-off',
-      'the registrars recorded that you voted on paper, so no electronic ballot of this credential counts. If that is a mistake, tell the registrars, then vote on paper',
-    )
+  if (countingIn(counting).isStruckOff) throw struckOff()
   let signed: SignedBallot | undefined
   let use: 'cast' | 'challenged' | undefined
   return {

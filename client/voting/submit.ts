@@ -28,6 +28,7 @@ export async function submit(
 ): Promise<readonly Submission[]> {
   const byPeer = new Map<string, SubmitOutcome[]>()
   let position = 0
+  let silent = 0
   for (const batch of batches(transactions.map(offered))) {
     const question: Question<readonly SubmitOutcome[]> = {
       protocol: 'submit',
@@ -43,7 +44,10 @@ export async function submit(
       },
     }
     const found = await peers.ask(question, SUBMIT_PEERS_MAX)
-    if (found.answers.length === 0) throw errorOf(unanswered(found))
+    // A silent peer may answer the next time, so a liar beside it does not change the error.
+    if (found.answers.length === 0)
+      throw errorOf(unanswered(found.silent.length > 0 ? { ...found, lies: [] } : found))
+    silent = Math.max(silent, found.silent.length)
     for (const { peer, value } of found.answers) {
       const outcomes = byPeer.get(peer) ?? transactions.map(() => NO_ANSWER)
       outcomes.splice(position, value.length, ...value)
@@ -51,7 +55,7 @@ export async function submit(
     }
     position += batch.length
   }
-  return [...byPeer].map(([peer, outcomes]) => ({ peer, outcomes }))
+  return [...byPeer].map(([peer, outcomes]) => (silent > 0 ? { peer, outcomes, silent } : { peer, outcomes }))
 }
 
 /** Whether a peer accepted the transaction, now or before. */
@@ -59,21 +63,38 @@ export function isTaken(outcome: SubmitOutcome): boolean {
   return outcome.code === 'accepted' || outcome.code === 'known'
 }
 
-/** Summarises one transaction: the peers that accepted it, and the refusals of the others. */
-export function fateOf(
-  submissions: readonly Submission[],
-  position: number,
-): {
+/** A peer's own word on why it does not take a transaction. */
+export type PeerRefusal = SubmitOutcome & { readonly peer: string }
+
+/** What the peers have answered about one transaction. */
+export interface Fate {
   readonly takenBy: readonly string[]
-  readonly refusals: readonly (SubmitOutcome & { readonly peer: string })[]
-} {
+  /** The answers of the other peers, `busy` included. */
+  readonly refusals: readonly PeerRefusal[]
+  readonly isAnyBusy: boolean
+  /** The most frequent refusal other than `busy`. */
+  readonly reason: PeerRefusal | undefined
+  /** Whether more than half of the peers that were asked give this reason. Silent peers count as asked. */
+  readonly isAgreed: boolean
+}
+
+/** Summarises the answers about the transaction at this position. */
+export function fateOf(submissions: readonly Submission[], position: number): Fate {
   const answers = submissions.flatMap(({ peer, outcomes }) => {
     const outcome = outcomes[position]
     return outcome === undefined ? [] : [{ ...outcome, peer }]
   })
+  const refusals = answers.filter((answer) => !isTaken(answer))
+  const reasons = refusals.filter(({ code }) => code !== 'busy')
+  const support = (one: PeerRefusal | undefined): number =>
+    reasons.filter(({ code }) => code === one?.code).length
+  const [reason] = reasons.sort((a, b) => support(b) - support(a))
   return {
     takenBy: answers.filter(isTaken).map(({ peer }) => peer),
-    refusals: answers.filter((answer) => !isTaken(answer)),
+    refusals,
+    isAnyBusy: reasons.length < refusals.length,
+    reason,
+    isAgreed: 2 * support(reason) > answers.length + (submissions[0]?.silent ?? 0),
   }
 }
 

@@ -23,7 +23,7 @@ import type { Publish } from './publish.ts'
 export interface OwnTransactionsDependencies {
   readonly clock: Clock
   /** A transaction that has left the pool is final or was removed. */
-  readonly pool: Pick<Pool, 'get' | 'onAdded'>
+  readonly pool: Pick<Pool, 'get' | 'onAdded' | 'onAdopted'>
   readonly publish: Publish
 }
 
@@ -56,6 +56,12 @@ export class OwnTransactions {
     this.#dependencies = dependencies
     dependencies.pool.onAdded((entry) => {
       if (entry.isOurs && !this.#isStopped) this.#gather(entry, false)
+    })
+    // Another node has usually gossiped it just now, so it counts as sent, and is sent again only if it is not final.
+    dependencies.pool.onAdopted(({ id }) => {
+      if (this.#offered.has(id)) return
+      const now = dependencies.clock.monotonic()
+      this.#offered.set(id, { firstAt: now, at: now, pauseMs: REPUBLISH_AFTER_MS })
     })
   }
 

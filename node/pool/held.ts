@@ -11,6 +11,8 @@ export interface Held {
   /** What these checks answered. */
   readonly admission: PoolOutcome
   isArriving: boolean
+  /** It came by gossip, and then also from a client or from this node. */
+  isAdopted: boolean
   /** Its place in the line of its election, while it waits for a block. */
   link: Link<PoolEntry> | undefined
   /** Set when the verification begins; resolves when it is over. */

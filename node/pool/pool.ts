@@ -68,6 +68,7 @@ export class Pool {
     keys: MAX_PEER_BUDGETS,
   })
   readonly #listeners: ((entry: PoolEntry) => void)[] = []
+  readonly #adopters: ((entry: PoolEntry) => void)[] = []
   readonly #electionBy: FindBelenios = (uuid) => beleniosElection(this.#chain.state(), uuid)
 
   constructor(options: PoolOptions, dependencies: PoolDependencies) {
@@ -107,6 +108,11 @@ export class Pool {
 
   onAdded(listener: (entry: PoolEntry) => void): void {
     this.#listeners.push(listener)
+  }
+
+  /** Reports each waiting transaction once that came by gossip first, and then from a client or from this node. */
+  onAdopted(listener: (entry: PoolEntry) => void): void {
+    this.#adopters.push(listener)
   }
 
   get(id: string): PoolEntry | undefined {
@@ -185,7 +191,12 @@ export class Pool {
     const arriving: Held[] = []
     // A loop, because V8 drops the optimised code of a callback at each full collection, and this one would contain all checks.
     const received: Received[] = []
-    for (const offered of all) received.push(this.#receive(offered, from, isOurs, arriving))
+    try {
+      for (const offered of all) received.push(this.#receive(offered, from, isOurs, arriving))
+    } catch (error) {
+      this.#leave(arriving, from)
+      return Promise.reject(error)
+    }
     // One promise for all that are verified together, because promises for each ballot would take longer than these steps.
     for (const { entries, done } of verifyEntries(arriving, from, this.#dependencies)) {
       const settled = done
@@ -222,6 +233,7 @@ export class Pool {
     const decoded = carried(transaction, bytes)
     const { id } = decoded
     const earlier = this.#held.get(id)
+    if (isOurs && earlier !== undefined) this.#adopt(earlier)
     const known = earlier?.link === undefined ? this.#refused.get(id) : KNOWN
     if (known !== undefined) return known
     if (earlier !== undefined) return { repeats: earlier }
@@ -238,6 +250,7 @@ export class Pool {
       height,
       admission,
       isArriving: true,
+      isAdopted: false,
       link: undefined,
       settled: undefined,
       outcome: undefined,
@@ -246,6 +259,13 @@ export class Pool {
     this.#space.arrivals.note(from, bytes.length, 1)
     arriving.push(one)
     return one
+  }
+
+  /** Gossip does not forward a message with an invalid part, so other nodes may lack a transaction that waits here. */
+  #adopt(one: Held): void {
+    if (one.isAdopted || one.entry.isOurs) return
+    one.isAdopted = true
+    if (one.link !== undefined) for (const listener of this.#adopters) listener(one.entry)
   }
 
   #admission(decoded: Decoded): PoolOutcome {
@@ -300,6 +320,7 @@ export class Pool {
     one.entry = entry
     one.link = this.#space.add(entry)
     for (const listener of this.#listeners) listener(entry)
+    if (one.isAdopted) for (const listener of this.#adopters) listener(entry)
   }
 
   #remove(id: string): void {

@@ -20,7 +20,7 @@ import { type Desk, slowProgress } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
-import { send } from '../transact.ts'
+import { DoubtfulRefusal, send } from '../transact.ts'
 import { fingerprintOf, fixedRegisters } from './fixed-registers.ts'
 import { listed, type PaperVoter, readPaperVoters } from './paper-voters.ts'
 import { readRegister } from './register.ts'
@@ -226,8 +226,15 @@ async function strikeOff(
   const leftOut: LeftOut[] = []
   let sent = 0
   let record = before
+  let doubt: DoubtfulRefusal | undefined
+  // No proof shows which voters one registrar has named. After a doubtful answer, the other lists are still sent.
+  const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnown>> => {
+    if (!(error instanceof DoubtfulRefusal && error.code === 'already-struck')) throw error
+    doubt = error
+    return { isSent: false, unknown: [] }
+  }
   for (const [i, list] of lists.entries()) {
-    const { isSent, unknown } = await sendKnown(connection, list, held, privateKey)
+    const { isSent, unknown } = await sendKnown(connection, list, held, privateKey).catch(noteDoubt)
     if (isSent) sent += 1
     const code = list.kind === 'rollStrike' ? 'unknown-credential' : 'unknown-ticket'
     for (const credential of unknown) leftOut.push({ name: names.get(toHex(credential))!, credential, code })
@@ -236,6 +243,7 @@ async function strikeOff(
     record = orFail(await connection.client.waitFor(draft.uuid, isDone, timeoutS * 1000)).record
     desk.progress(`list ${i + 1} of ${lists.length} is final`)
   }
+  if (doubt !== undefined) throw doubt
   return { record, lists: sent, leftOut }
 }
 
@@ -280,7 +288,7 @@ async function sendList(
     return true
   } catch (error) {
     if (!(error instanceof OfficeError)) throw error
-    if (error.code === 'already-struck') return false
+    if (error.code === 'already-struck' && !(error instanceof DoubtfulRefusal)) return false
     if (error.code !== 'wrong-version') throw error
     throw new OfficeError(
       error.code,

@@ -36,6 +36,7 @@ function anOutlet(): Outlet {
     onAdded: (listener) => {
       add = listener
     },
+    onAdopted: () => {},
   }
   const ours = new OwnTransactions({
     clock,

@@ -1,0 +1,107 @@
+/**
+ * Sends a ballot to peers and judges their refusals. One peer's word never ends a cast (T26). A closed election, a
+ * missing credential and a vote on paper count only if certified state shows them. Any other reason counts if most
+ * peers give it, and no peer is busy or has taken the ballot.
+ */
+import { type BallotQuestion, countingIn } from '../../ledger/index.ts'
+import type { OfferedTransaction, SubmitOutcome } from '../../network/index.ts'
+import type { CastProgress } from '../api.ts'
+import { PsephosError } from '../error.ts'
+import { type ProvedBallot, type Reader, readBallot } from '../reads.ts'
+import { fateOf, isTaken, type PeerRefusal, submit } from './submit.ts'
+
+/** What the peers have answered about a ballot so far. */
+export interface Delivery {
+  readonly takenBy: Set<string>
+  /** Number of requests that some peer has not answered yet. */
+  underWay: number
+  /** Whether a peer has given a reason that certified state can confirm, and whether the client is reading it now. */
+  isClaimed: boolean
+  isChecking: boolean
+  /** The most recent refusal by a peer, other than `busy`. */
+  claim?: PeerRefusal
+  /** Why the cast ends. */
+  refusal?: PsephosError
+  /** The most recent problem. */
+  trouble?: string
+}
+
+/** Reasons that certified state can confirm. */
+const PROVABLE: ReadonlySet<string> = new Set(['not-open', 'wrong-phase', 'struck-off', 'unknown-credential'])
+
+/** Sends the ballot to peers, first to those that have not accepted it yet, and records their answers. Never fails. */
+export async function deliver(
+  reader: Reader,
+  offered: OfferedTransaction,
+  delivery: Delivery,
+  onProgress: (progress: CastProgress) => void,
+): Promise<void> {
+  const { takenBy } = delivery
+  const onAnswer = (peer: string, [outcome]: readonly SubmitOutcome[]): void => {
+    if (outcome === undefined) return
+    if (isTaken(outcome)) {
+      if (!takenBy.has(peer)) onProgress({ step: 'accepted', peer, peers: takenBy.add(peer).size })
+      return
+    }
+    if (outcome.code !== 'busy') delivery.claim = { ...outcome, peer }
+    delivery.isClaimed ||= PROVABLE.has(outcome.code)
+    onProgress({ step: 'refused', peer, ...outcome })
+  }
+  delivery.underWay++
+  try {
+    const { reason, isAgreed, isAnyBusy } = fateOf(await submit(reader, [offered], onAnswer, takenBy), 0)
+    const isRefused = isAgreed && !isAnyBusy && takenBy.size === 0
+    if (isRefused && reason !== undefined && !PROVABLE.has(reason.code))
+      delivery.refusal ??= new PsephosError(
+        'refused',
+        `${reason.code}: ${reason.detail} (peer ${reason.peer})`,
+      )
+  } catch (error) {
+    const isFinal = error instanceof PsephosError && error.code !== 'no-peer' && takenBy.size === 0
+    if (isFinal) delivery.refusal ??= error
+    else delivery.trouble = error instanceof Error ? error.message : String(error)
+  }
+  delivery.underWay--
+}
+
+/** Reads certified state if a peer has given a reason that it can confirm, and records what it proves. Never fails. */
+export async function checkClaim(
+  reader: Reader,
+  question: BallotQuestion,
+  delivery: Delivery,
+): Promise<void> {
+  if (!delivery.isClaimed || delivery.isChecking) return
+  // Peers refuse ballots by their clocks, a moment before a block closes the election. So the client reads again.
+  delivery.isClaimed = delivery.takenBy.size === 0
+  delivery.isChecking = true
+  try {
+    const refusal = provedRefusal(question.uuid, await readBallot(reader, question))
+    if (refusal !== undefined) delivery.refusal = refusal
+  } catch (error) {
+    delivery.trouble = error instanceof Error ? error.message : String(error)
+  }
+  delivery.isChecking = false
+}
+
+/** Returns why a ballot can never be on the board. A state from before the opening proves nothing: it may be old. */
+function provedRefusal(uuid: string, { value }: ProvedBallot): PsephosError | undefined {
+  if (value === undefined || value.onBoard !== undefined) return undefined
+  const { election, counting } = value
+  if (election.phase === 'draft' || election.phase === 'frozen') return undefined
+  if (election.phase !== 'open')
+    return new PsephosError(
+      'not-open',
+      `election ${uuid} takes no more ballots: it is in phase ${election.phase}`,
+    )
+  if (counting === undefined)
+    return new PsephosError('unknown-credential', `this credential is not on the roll of election ${uuid}`)
+  return countingIn(counting).isStruckOff ? struckOff() : undefined
+}
+
+/** Returns the error for a voter who is proved to be struck off the roll. */
+export function struckOff(): PsephosError {
+  return new PsephosError(
+    'struck-off',
+    'the registrars recorded that you voted on paper, so no electronic ballot of this credential counts. If that is a mistake, tell the registrars, then vote on paper',
+  )
+}

@@ -11,6 +11,7 @@
 import type { JWK } from 'jose'
 import { concat, fromHex, fromJson, toHex, utf8 } from '../base/index.ts'
 import type { Entry, HandedTicket } from '../client/index.ts'
+import { sha256Hex } from '../crypto/index.ts'
 import type { Database, Operation } from '../storage/index.ts'
 import { keyId } from './token.ts'
 
@@ -43,7 +44,7 @@ export type Entered = 'new' | 'same' | 'newer-entry' | 'log-in-used' | 'log-in-e
 interface Standing {
   readonly at: number
   readonly arrivedAt: number
-  readonly nonces: readonly string[]
+  readonly ids: readonly string[]
   readonly credentials: readonly string[]
 }
 
@@ -62,6 +63,7 @@ interface Waiting {
 const ENTRIES = 1
 const KEYS = 2
 const NOTICES = 3
+const NONCE_DIGITS = 64
 
 export class Book {
   readonly #database: Database
@@ -83,10 +85,10 @@ export class Book {
   ): Promise<{ readonly book: Book; readonly strangers: number }> {
     const book = new Book(database)
     let strangers = 0
-    for await (const [nonce, kept] of book.entries()) {
+    for await (const [id, kept] of book.entries()) {
       const place = placeOf(kept.entry)
       if (place === undefined) strangers++
-      else book.#place(place, nonce, kept)
+      else book.#place(place, id, kept)
     }
     return { book, strangers }
   }
@@ -99,14 +101,14 @@ export class Book {
   /** The number of people whose entries cancel each other. */
   get cancelled(): number {
     let count = 0
-    for (const { nonces } of this.#people.values()) if (nonces.length > 1) count++
+    for (const { ids } of this.#people.values()) if (ids.length > 1) count++
     return count
   }
 
   /** Returns the nonce of a person's entry; undefined if none stands. */
   standing(place: number): string | undefined {
-    const { nonces } = this.#people.get(place) ?? { nonces: [] }
-    return nonces.length === 1 ? nonces[0] : undefined
+    const { ids } = this.#people.get(place) ?? { ids: [] }
+    return ids.length === 1 ? nonceIn(ids[0]!) : undefined
   }
 
   /** Whether this entry stands for a person, with this log-in or a later one. */
@@ -122,22 +124,22 @@ export class Book {
     })
   }
 
-  async *entries(): AsyncIterable<readonly [nonce: string, kept: Kept]> {
+  async *entries(): AsyncIterable<readonly [id: string, kept: Kept]> {
     for await (const [key, value] of this.#database.entries(rangeOf(ENTRIES)))
       yield [toHex(key.subarray(1)), fromJson(value) as Kept]
   }
 
-  async get(nonce: string): Promise<Kept | undefined> {
-    const value = await this.#database.get(keyIn(ENTRIES, nonce))
+  async get(id: string): Promise<Kept | undefined> {
+    const value = await this.#database.get(keyIn(ENTRIES, id))
     return value && (fromJson(value) as Kept)
   }
 
   /** Notes what became of the message about an entry. */
-  async note(nonce: string, notice: Notice): Promise<void> {
-    await this.#database.write([put(NOTICES, nonce, notice)])
+  async note(id: string, notice: Notice): Promise<void> {
+    await this.#database.write([put(NOTICES, id, notice)])
   }
 
-  /** Returns what became of the messages, by the nonces of their entries. */
+  /** Returns what became of the messages, by the ids of their entries. */
   async notices(): Promise<ReadonlyMap<string, Notice>> {
     const notices = new Map<string, Notice>()
     for await (const [key, value] of this.#database.entries(rangeOf(NOTICES)))
@@ -166,12 +168,15 @@ export class Book {
     this.#isWriting = true
     while (this.#waiting.length > 0) {
       const batch = this.#nextBatch()
-      const judged = batch.map((one) => ({ ...one, ...this.#judge(one.entry) }))
+      const judged = batch.map((one) => {
+        const id = this.#idOf(one.entry)
+        return { ...one, id, ...this.#judge(one.entry, id) }
+      })
       const operations = judged.flatMap(({ changes }) => changes)
       try {
         if (operations.length > 0) await this.#database.write(operations)
-        for (const { entry, result, changes, done } of judged) {
-          if (changes.length > 0) this.#place(entry.place, entry.nonce, entry)
+        for (const { entry, id, result, changes, done } of judged) {
+          if (changes.length > 0) this.#place(entry.place, id, entry)
           done(result)
         }
       } catch (error) {
@@ -196,7 +201,15 @@ export class Book {
     return batch
   }
 
-  #judge({ place, nonce, at, arrivedAt, entry, isTold, isFromElsewhere }: NewEntry): {
+  /** An entry that stands keeps its id when it comes again with a later log-in. */
+  #idOf({ place, nonce, entry }: NewEntry): string {
+    return this.standing(place) === nonce ? this.#people.get(place)!.ids[0]! : entryId(nonce, entry)
+  }
+
+  #judge(
+    { place, nonce, at, arrivedAt, entry, isTold, isFromElsewhere }: NewEntry,
+    id: string,
+  ): {
     readonly result: Entered
     readonly changes: readonly Operation[]
   } {
@@ -207,16 +220,16 @@ export class Book {
     const known = this.#people.get(place)
     if (known !== undefined && at < known.at) return refuse('newer-entry')
     // With a later log-in, an entry that was cancelled stands again.
-    if (known?.at === at && known.nonces.includes(nonce))
-      return refuse(known.nonces.length === 1 ? 'same' : 'log-in-used')
+    if (known?.at === at && known.ids.map(nonceIn).includes(nonce))
+      return refuse(known.ids.length === 1 ? 'same' : 'log-in-used')
     if (countingIn(entry).some((ticket) => this.#isTaken(ticket, place))) return refuse('ticket-taken')
     const kept: Kept = { entry, at, ...(arrivedAt !== undefined && { arrivedAt }) }
-    if (this.standing(place) === nonce) return { result: 'same', changes: [put(ENTRIES, nonce, kept)] }
+    if (this.standing(place) === nonce) return { result: 'same', changes: [put(ENTRIES, id, kept)] }
     if (isFromElsewhere === true && known !== undefined && at <= known.arrivedAt)
       return refuse('log-in-early')
     const isSecond = at === known?.at
-    if (isSecond && known!.nonces.length > 1) return refuse('log-in-used')
-    const old = isSecond ? [] : (known?.nonces ?? [])
+    if (isSecond && known!.ids.length > 1) return refuse('log-in-used')
+    const old = isSecond ? [] : (known?.ids ?? [])
     const removed = old.flatMap((one) =>
       [ENTRIES, NOTICES].map((bucket): Operation => ({ type: 'remove', key: keyIn(bucket, one) })),
     )
@@ -224,8 +237,8 @@ export class Book {
       result: isSecond ? 'log-in-used' : 'new',
       changes: [
         ...removed,
-        put(ENTRIES, nonce, kept),
-        ...(isTold && !isSecond ? [put(NOTICES, nonce, 'waiting' satisfies Notice)] : []),
+        put(ENTRIES, id, kept),
+        ...(isTold && !isSecond ? [put(NOTICES, id, 'waiting' satisfies Notice)] : []),
       ],
     }
   }
@@ -237,7 +250,7 @@ export class Book {
   }
 
   /** Notes a stored entry in memory. */
-  #place(place: number, nonce: string, { entry, at, arrivedAt = at }: Kept): void {
+  #place(place: number, id: string, { entry, at, arrivedAt = at }: Kept): void {
     const known = this.#people.get(place)
     if (known !== undefined && known.at > at) return
     const isSecond = known?.at === at
@@ -250,10 +263,22 @@ export class Book {
     this.#people.set(place, {
       at,
       arrivedAt,
-      nonces: isSecond ? [...known!.nonces, nonce] : [nonce],
+      ids: isSecond ? [...known!.ids, id] : [id],
       credentials: isSecond ? [...known!.credentials, ...credentials] : credentials,
     })
   }
+}
+
+/**
+ * The id under which a new entry and its notice are stored. Two people can log in with one nonce, so the id also has
+ * the hash of the token, which names the person. Older entries have the nonce alone as their id.
+ */
+export function entryId(nonce: string, { token }: Entry): string {
+  return nonce + sha256Hex(token)
+}
+
+function nonceIn(id: string): string {
+  return id.slice(0, NONCE_DIGITS)
 }
 
 /** The tickets that count. */
@@ -266,7 +291,7 @@ function credentialsIn(entry: Entry): readonly string[] {
 }
 
 function keyIn(bucket: number, id: string): Uint8Array {
-  return concat(Uint8Array.of(bucket), fromHex(id, 32)!)
+  return concat(Uint8Array.of(bucket), fromHex(id)!)
 }
 
 function put(bucket: number, id: string, value: unknown): Operation {

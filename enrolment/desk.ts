@@ -13,7 +13,7 @@ import {
   ticketsHash,
 } from '../client/index.ts'
 import { sign } from '../crypto/index.ts'
-import type { Book, Entered } from './book.ts'
+import { type Book, type Entered, entryId } from './book.ts'
 import { type EntryCheck, type Identified, readEntry } from './entry.ts'
 import { RefusedEntry } from './error.ts'
 import type { KeyWatch } from './key-watch.ts'
@@ -52,7 +52,7 @@ export interface DeskParts {
   readonly passages: Passages
   readonly now: () => number
   /** Whether people are told of their entries by this desk, and what to do when there is a new one. */
-  readonly onEntry?: (nonce: string) => void
+  readonly onEntry?: (id: string) => void
 }
 
 /** Why an entry does not stand. */
@@ -171,7 +171,7 @@ export class EnrolmentDesk {
       const isTold = onEntry !== undefined
       const arrivedAt = Math.floor(now() / 1000)
       const entered = await book.enter({ entry: kept, nonce, place, at, arrivedAt, isTold, isFromElsewhere })
-      if (entered === 'new') onEntry?.(nonce)
+      if (entered === 'new') onEntry?.(entryId(nonce, entry))
       else if (entered !== 'same') throw REFUSED[entered]
     }
     return this.#receipt(entry)

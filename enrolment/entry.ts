@@ -6,7 +6,13 @@ import * as z from 'zod'
 import { equalBytes, fromHex, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import type { DeskRefusalCode, Entry, HandedTicket } from '../client/index.ts'
 import { anyBallotProblems, groupOf, parseAnyBallot } from '../election/any/index.ts'
-import { logInNonce, MAX_TICKETS, SALT_BYTES, verifyEnrolment } from '../election/index.ts'
+import {
+  logInNonce,
+  MAX_TICKETS,
+  parsePublicCredentials,
+  SALT_BYTES,
+  verifyEnrolment,
+} from '../election/index.ts'
 import { TOKEN_LENGTH_MAX } from './limits.ts'
 import type { Listed, People } from './people.ts'
 import { exchangesOf, type KnownExchange, type Terms } from './terms.ts'
@@ -116,7 +122,7 @@ export class EntryCheck {
     if (new Set(own.map(({ exchange }) => `${exchange?.group}/${exchange?.groups}`)).size > 1)
       return refuse('ticket-invalid', 'the ticket in reserve belongs to another group than the first one')
     for (const { ticket, exchange } of own) {
-      const problem = ticketProblem(ticket, nonce, exchange)
+      const problem = ticketProblem(ticket, nonce, exchange) ?? rollProblem(ticket)
       if (problem !== undefined) return refuse('ticket-invalid', problem)
     }
     return ok(own.map(({ ticket }) => ticket))
@@ -132,6 +138,12 @@ function ticketProblem(ticket: HandedTicket, nonce: string, exchange?: KnownExch
   return (
     ballotProblem(ticket, exchange) ?? (ticket.proof === undefined ? undefined : proofProblem(ticket, nonce))
   )
+}
+
+/** Applies the rules for a line of a roll, because the network refuses a whole roll for one bad line. */
+function rollProblem({ credential }: HandedTicket): string | undefined {
+  const roll = parsePublicCredentials(JSON.stringify([credential]))
+  return roll.ok ? undefined : `no roll can have this ticket (${roll.error.detail})`
 }
 
 function proofProblem({ election, credential, proof }: HandedTicket, nonce: string): string | undefined {

@@ -23,10 +23,12 @@ export interface EvidenceHead {
   readonly version: 1
   readonly terms: Terms
   readonly electionName: string
-  /** The name of the desk's registrar. */
+  /** The name of the desk's registrar, in the desk's own words. */
   readonly registrar: string
   /** Public keys of all registrars of the election, in hexadecimal, as the network certified them. Older files have none. */
   readonly registrars?: readonly string[]
+  /** The names of these registrars in the genesis file, by their keys. Older files have none. */
+  readonly names?: Readonly<Record<string, string>>
   readonly key: DeskKey
   readonly providerKeys: readonly JWK[]
 }
@@ -43,6 +45,7 @@ const HEAD: z.ZodType<EvidenceHead> = z.object({
   }),
   ...{ electionName: z.string(), registrar: z.string() },
   registrars: z.array(z.string()).exactOptional(),
+  names: z.record(z.string(), z.string()).exactOptional(),
   key: z.object({
     ...{ publicKey: z.string(), registrar: z.string() },
     ...{ until: z.number(), signature: z.string() },

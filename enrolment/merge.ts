@@ -10,6 +10,7 @@ import { OfficeError } from '../office/error.ts'
 import type { VoterList } from '../office/index.ts'
 import { EntryCheck, readEntry } from './entry.ts'
 import { type EvidenceHead, readEntries, readHead } from './evidence.ts'
+import { withAgreedNames } from './names.ts'
 import { type Listed, missingColumn, People } from './people.ts'
 import { type Found, standingEntries } from './standing.ts'
 import { exchangesOf, type Terms, termsText } from './terms.ts'
@@ -71,7 +72,7 @@ export async function mergeEvidence(
   )
   refuseDoubles(files)
   refuseStrangers(files, registrars)
-  const heads = files.map(({ head }) => head)
+  const heads = withAgreedNames(files.map(({ head }) => head))
   const { terms, faults: differing } = commonTerms(heads)
   const { keys, faults: unknownKeys } = commonKeys(heads)
   const missing = missingColumn(voters, terms.person)
@@ -85,7 +86,7 @@ export async function mergeEvidence(
   const entries = new Map<string, Found | string>()
   const faults: MergeFault[] = [...differing, ...unknownKeys]
   let done = 0
-  for (const [file, { path, head }] of files.entries()) {
+  for (const [file, { path }] of files.entries()) {
     const refused = new Map<string, number>()
     for await (const kept of readEntries(path)) {
       const found = await judge(kept.entry, check, entries)
@@ -95,7 +96,7 @@ export async function mergeEvidence(
     }
     for (const [reason, count] of [...refused].sort(([a], [b]) => (a < b ? -1 : 1)))
       faults.push({
-        ...{ code: 'entries-invalid', desk: head.registrar, people: [] },
+        ...{ code: 'entries-invalid', desk: heads[file]!.registrar, people: [] },
         detail: `${count === 1 ? 'one entry does' : `${count} entries do`} not count: ${reason}`,
       })
   }
@@ -246,7 +247,7 @@ function missingIn(file: number, desk: string, entries: readonly Found[]): reado
   return [
     {
       ...{ code: 'entries-missing', desk, people: missing.map(({ person }) => person.name) },
-      detail: `it lacks ${missing.length} of ${entries.length} entries that other desks have: it was away for a while, or leaves voters out. They are on the roll`,
+      detail: `it lacks ${missing.length} of ${entries.length} entries that other desks have: it was away for a while, the voters' devices did not hand in there, or it leaves voters out. They are on the roll`,
     },
   ]
 }

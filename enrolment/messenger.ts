@@ -20,7 +20,7 @@ export interface Messages {
 
 /** Whom an entry belongs to. Undefined if it was replaced. */
 export type Addressee = (
-  nonce: string,
+  id: string,
 ) => Promise<{ readonly name: string; readonly email?: string } | undefined>
 
 export class Messenger {
@@ -50,13 +50,12 @@ export class Messenger {
 
   /** Sends what has waited since the last stop, and all that comes. */
   async start(): Promise<void> {
-    for (const [nonce, notice] of await this.#book.notices())
-      if (notice === 'waiting') this.#waiting.push(nonce)
+    for (const [id, notice] of await this.#book.notices()) if (notice === 'waiting') this.#waiting.push(id)
     this.#done = this.#run()
   }
 
-  add(nonce: string): void {
-    this.#waiting.push(nonce)
+  add(id: string): void {
+    this.#waiting.push(id)
     this.#wake()
   }
 
@@ -99,8 +98,8 @@ export class Messenger {
     const connection = await MailConnection.open(server, password)
     try {
       for (let sent = 0; this.#waiting.length > 0 && !this.#stop.signal.aborted; sent++) {
-        const [nonce] = this.#waiting as [string]
-        const what = await this.#send(connection, nonce)
+        const [id] = this.#waiting as [string]
+        const what = await this.#send(connection, id)
         if (what === 'lost' && sent === 0)
           throw new OfficeError('mail-broken-off', 'the mail server closed the connection')
         if (what !== 'lost') this.#waiting.shift()
@@ -114,25 +113,25 @@ export class Messenger {
   }
 
   /** Sends an e-mail, and notes what became of it. */
-  async #send(connection: MailConnection, nonce: string): Promise<Outcome['what'] | undefined> {
-    const person = await this.#addressee(nonce)
+  async #send(connection: MailConnection, id: string): Promise<Outcome['what'] | undefined> {
+    const person = await this.#addressee(id)
     if (person === undefined) return undefined
     const address = addressIn(person.email ?? '')
     if (address === undefined) {
-      await this.#book.note(nonce, 'refused')
+      await this.#book.note(id, 'refused')
       return undefined
     }
     const { what } = await connection.send(address, this.#messages.mailTo(person.name), this.#stop.signal)
     if (what === 'lost') return what
-    const tries = (this.#tries.get(nonce) ?? 0) + 1
+    const tries = (this.#tries.get(id) ?? 0) + 1
     if (what === 'later' && tries < MAIL_TRIES_MAX) {
-      this.#tries.set(nonce, tries)
-      setTimeout(() => this.add(nonce), MAIL_LATER_MS).unref()
+      this.#tries.set(id, tries)
+      setTimeout(() => this.add(id), MAIL_LATER_MS).unref()
       return what
     }
-    this.#tries.delete(nonce)
+    this.#tries.delete(id)
     // One that was perhaps sent is not sent again.
-    await this.#book.note(nonce, what === 'handed' || what === 'unknown' ? 'sent' : 'refused')
+    await this.#book.note(id, what === 'handed' || what === 'unknown' ? 'sent' : 'refused')
     return what
   }
 }

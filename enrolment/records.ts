@@ -107,7 +107,8 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   const { electionName, exchanges } = facts
   const terms = termsOf(settings, { network, exchanges })
   const registrars = facts.registrars.map(([publicKey]) => publicKey)
-  const head = { terms, electionName, registrar: registrarOf(facts, key), registrars }
+  const names = Object.fromEntries(facts.registrars)
+  const head = { terms, electionName, registrar: registrarOf(facts, key), registrars, names }
   return withRecords(settings, (_people, book) => writeEvidence(out, head, book, key))
 }
 

@@ -81,9 +81,9 @@ export async function startDesk(
   const { contact, confirmation } = settings
   const messages = messagesOf(confirmation, { electionName, registrar, contact, password })
   const addressee = async (
-    nonce: string,
+    id: string,
   ): Promise<{ readonly name: string; readonly email?: string } | undefined> => {
-    const kept = await book.get(nonce)
+    const kept = await book.get(id)
     const place = kept && placeOf(people, kept.entry)
     return place === undefined ? undefined : people.all[place]
   }
@@ -99,7 +99,7 @@ export async function startDesk(
     clientId: idp.clientId,
     ...{ key, pages: settings.pages, check: new EntryCheck(terms, people, keys.keys) },
     ...{ book, keys, provider, passages: new Passages(key.privateKey, now), now },
-    ...(messenger && { onEntry: (nonce) => messenger.add(nonce) }),
+    ...(messenger && { onEntry: (id) => messenger.add(id) }),
   })
   const count = new DayCount(logger, now)
   let caster: Caster | undefined

@@ -23,6 +23,7 @@ const SHAPE = z.object({
   registrar: z.string(),
   contact: z.string().exactOptional(),
   closesAt: z.number(),
+  failedAt: z.string().exactOptional(),
   receipts: z.array(
     z.object({
       desk: z.string(),
@@ -43,6 +44,8 @@ export interface EnrolmentFile extends Pick<PreparedLogIn, 'nonce' | 'hidesWhoVo
   /** How to reach that office. */
   readonly contact?: string
   readonly closesAt: number
+  /** The desk of the log-in, if too few desks have stored the entry. The next log-in needs a new credential. */
+  readonly failedAt?: string
   /** Empty until a desk has stored the entry. */
   readonly receipts: readonly DeskReceipt[]
 }

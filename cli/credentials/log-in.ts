@@ -7,12 +7,14 @@
 import { toHex } from '../../base/index.ts'
 import {
   type Client,
-  type DeskFailure,
   type DeskNotice,
   type DeskReceipt,
+  doubtsIn,
+  type HandedIn,
   logInAddress,
   PsephosError,
   readDesk,
+  registrarsIn,
   takeToken,
 } from '../../client/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
@@ -24,6 +26,7 @@ import { requireUuid } from '../../office/voters/credentials.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import type { Context } from '../context.ts'
 import { type EnrolmentFile, enrolmentPath, readEnrolmentFile, writeEnrolmentFile } from './enrolment-file.ts'
+import { desksAfter, setAside, unconfirmed } from './hand-in.ts'
 import { AGAIN, reasonOfRefusal } from './refusals.ts'
 import { type LogInResult, logInResultIn, openWayBack, type WayBack } from './way-back.ts'
 
@@ -51,22 +54,28 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
     throw usageError(`${out} is your credential for election ${before.election}; give another --out`)
   await withNetwork(options, context, async (connection) => {
     const { client } = connection
-    const desk = await chooseDesk(options, toHex(connection.trust.networkId), context)
-    const file = before ?? (await prepare(client, options, desk.notice, context))
-    if (before !== undefined)
+    const logIn = desksAfter(options.logIn, before?.failedAt)
+    const desk = await chooseDesk({ ...options, logIn }, toHex(connection.trust.networkId), context)
+    if (before?.failedAt !== undefined) await setAside(out, before, context)
+    const kept = before?.failedAt === undefined ? before : undefined
+    const file = kept ?? (await prepare(client, options, desk.notice, context))
+    if (kept !== undefined)
       context.progress(`${out} has your credential already, so this log-in goes on with it`)
-    const { receipts: fresh, refusals } = await logInUntilEntered(connection, file, desk, options, context)
+    const handed = await logInAndHandIn(connection, file, desk, options, context)
+    const { receipts: fresh, refusals, isConfirmed } = handed
     const isFresh = (one: DeskReceipt): boolean => fresh.some((other) => other.desk === one.desk)
     const receipts = [...file.receipts.filter((one) => !isFresh(one)), ...fresh]
-    await writeEnrolmentFile(out, { ...file, receipts })
-    for (const { desk: address, code, message } of refusals) {
-      const advice =
-        code === 'log-in-used' || code === 'newer-entry'
-          ? 'Repeat the command with another desk first after --log-in, or your entry may not count'
-          : 'One receipt is enough to enrol; to replace an earlier entry, most desks must store it'
+    const isSure = isConfirmed && doubtsIn(handed, desk.address).length === 0
+    // A credential that was enrolled in an earlier run stays where it is.
+    const isSpent = !isConfirmed && file.receipts.length === 0
+    await writeEnrolmentFile(out, { ...file, receipts, ...(isSpent && { failedAt: desk.address }) })
+    if (!isConfirmed) throw unconfirmed(handed, contactText(desk.notice))
+    const advice = isSure
+      ? 'Most desks have, which is enough'
+      : 'Enrol again with another --out, and another desk first after --log-in, or your entry may not count'
+    for (const { desk: address, message } of refusals)
       context.warn(`desk ${address} has not stored your entry: ${message}. ${advice}`)
-    }
-    await sayWhatNow(client, { ...file, receipts }, options, context)
+    await sayWhatNow(client, { ...file, receipts }, isSure, options, context)
     context.end({
       ok: true,
       election: uuid,
@@ -141,14 +150,14 @@ async function prepare(
   return file
 }
 
-/** Has the voter log in, again if that helps, until at least one desk has stored the entry. */
-async function logInUntilEntered(
+/** Has the voter log in, again if that helps, until there is a token, and hands the entry in once. */
+async function logInAndHandIn(
   { client }: Connection,
   file: EnrolmentFile,
   { address, notice }: ChosenDesk,
   options: LogInOptions,
   context: Context,
-): Promise<{ readonly receipts: readonly DeskReceipt[]; readonly refusals: readonly DeskFailure[] }> {
+): Promise<HandedIn> {
   const wayBack = await openWayBack(options.port)
   try {
     const door = logInAddress(address, file.nonce, wayBack.address, { isByReference: true })
@@ -162,12 +171,7 @@ async function logInUntilEntered(
       context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'desk')}`)
       const desks = [address, ...notice.desks, ...options.logIn]
       const entry = { entry: JSON.stringify(file.entry), token: result.token, desks }
-      const { receipts, refusals } = orFail(await client.handIn(entry))
-      if (receipts.length > 0) return { receipts, refusals }
-      const [{ code, message } = { code: 'unreachable', message: 'no desk answers' }] = refusals
-      if (code !== 'token-invalid' && code !== 'busy' && code !== 'unreachable')
-        throw new OfficeError(code, `${reasonOfRefusal(code, message)}${contactText(notice)}`)
-      context.warn(`no desk has stored your entry: ${reasonOfRefusal(code, message)}. ${AGAIN}`)
+      return orFail(await client.handIn(entry))
     }
   } finally {
     wayBack.close()
@@ -248,12 +252,19 @@ on this machine: copy the page's whole address, which begins with http://127.0.0
 async function sayWhatNow(
   client: Client,
   { hidesWhoVotes, closesAt, receipts }: EnrolmentFile,
+  isSure: boolean,
   { election: uuid, out }: LogInOptions,
   context: Context,
 ): Promise<void> {
   const { draft } = orFail(await client.election(uuid)).record
+  const desks = registrarsIn(receipts)
+  if (2 * desks <= draft.registrars.length)
+    context.warn(
+      `the election has ${draft.registrars.length} registrars. If more of them have published a desk, enrol again with all desks after --log-in: one desk can conceal the others`,
+    )
+  const state = isSure ? 'You have enrolled' : 'A desk has refused your entry, so you may not be enrolled'
   context.say(
-    `You have enrolled for ${draft.name}. ${receipts.length === 1 ? 'One desk has' : `${receipts.length} desks have`} stored your entry.`,
+    `${state} for ${draft.name}. ${desks === 1 ? 'One desk has' : `${desks} desks have`} stored your entry.`,
     '',
     `${out}  PRIVATE: your credential. You need it to vote. Keep it secret. It cannot be replaced after ${localTime(closesAt)}.`,
     `${enrolmentPath(out)}  the receipts, in case you are missing on the roll`,

@@ -6,7 +6,7 @@ import { DESK_ANSWER_BYTES_MAX, DESK_TIMEOUT_MS } from '../limits.ts'
 import { deskAddress } from './address.ts'
 import { parseNotice, parseReceipt, parseRefusal } from './answers.ts'
 import type { DeskNotice, Entry } from './messages.ts'
-import { type ReceiptFacts, receiptProblem } from './receipts.ts'
+import { type ReceiptFacts, receiptProblem, registrarsIn } from './receipts.ts'
 import type { DeskFailure, DeskReceipt, EnrolmentStanding, HandedIn, LoggedIn } from './types.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -66,10 +66,10 @@ export async function handInAt(
   const { tickets } = JSON.parse(text) as Entry
   const addresses = [...new Set(desks.map((desk) => webAddress(desk) ?? desk))]
   const outcomes = await Promise.all(addresses.map((desk) => handInAtOne(desk, text, { ...facts, tickets })))
-  return {
-    receipts: outcomes.filter((one) => 'receipt' in one),
-    refusals: outcomes.filter((one) => 'code' in one),
-  }
+  const receipts = outcomes.filter((one) => 'receipt' in one)
+  const refusals = outcomes.filter((one) => 'code' in one)
+  const needed = Math.floor(Math.min(addresses.length, facts.registrars.length) / 2) + 1
+  return { receipts, refusals, needed, isConfirmed: registrarsIn(receipts) >= needed }
 }
 
 async function handInAtOne(

@@ -6,7 +6,9 @@
  */
 import { fromHex, utf8 } from '../../base/index.ts'
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, sha256Hex, verifySignature } from '../../crypto/index.ts'
+import { deskAddress } from './address.ts'
 import type { DeskKey, EntryReceipt, HandedTicket } from './messages.ts'
+import type { DeskFailure, DeskReceipt, HandedIn } from './types.ts'
 
 /** What a registrar signs for the key of its desk. `network` is the network id in hexadecimal, `election` the id (UUID) of the election whose roll is being made. */
 export function deskKeyBytes(
@@ -56,6 +58,21 @@ export function receiptProblem(
   return isSigned(receiptBytes(network, election, { tickets, time }), signature, key.publicKey)
     ? undefined
     : 'its signature is wrong'
+}
+
+/** Counts the registrars behind verified receipts. One desk can answer under many addresses. */
+export function registrarsIn(receipts: readonly DeskReceipt[]): number {
+  return new Set(receipts.map(({ receipt }) => receipt.key.registrar)).size
+}
+
+/**
+ * Returns the refusals that leave a confirmed entry in doubt after a log-in at `desk`. That desk can have got a second
+ * log-in for an entry of its own, and can be "most desks" together with a desk that refused the voter's entry. So
+ * refusals matter only if the majority depends on the receipt of that desk.
+ */
+export function doubtsIn({ receipts, refusals, needed }: HandedIn, desk: string): readonly DeskFailure[] {
+  const others = receipts.filter((one) => deskAddress(one.desk) !== deskAddress(desk))
+  return registrarsIn(others) >= needed ? [] : refusals.filter(({ code }) => code !== 'unreachable')
 }
 
 /** Verifies a signature that is in hexadecimal, as is the key. False if one of them has another form. */

@@ -46,10 +46,14 @@ export interface DeskFailure {
   readonly message: string
 }
 
-/** What the desks answered to an entry. If one has stored it, the voter has enrolled. It replaces an earlier entry only if most desks have stored it. */
+/** What the desks answered to an entry. */
 export interface HandedIn {
   readonly receipts: readonly DeskReceipt[]
   readonly refusals: readonly DeskFailure[]
+  /** How many registrars must give a receipt: more than half of the desks. An election has at most one desk for each registrar. */
+  readonly needed: number
+  /** Whether that many have. If not, the entry may count or not: keep its credential, and enrol with a new one through another desk. */
+  readonly isConfirmed: boolean
 }
 
 /** What a desk has about the person who has logged in. */

@@ -112,7 +112,7 @@ async function enrolAll(
   for (const run of runs) {
     assert.equal(run.exitCode, 0, run.stderr)
     assert.match(run.stdout, /2 desks have stored your entry/)
-    assert.match(run.stderr, /has not stored your entry: .*One receipt is enough/)
+    assert.match(run.stderr, /has not stored your entry: .*Most desks have, which is enough/)
   }
   return VOTERS.map((voter) => office.path(`${voter}-${uuid}.txt`))
 }

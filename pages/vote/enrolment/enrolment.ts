@@ -78,14 +78,26 @@ export async function openEnrolment(
 /** Finds out how the voter stands. */
 async function look(state: State): Promise<void> {
   const { election, addresses } = state
-  const key = keyOf(state)
   const isEarly = election.phase === 'draft'
+  if (!isEarly && keyOf(state)?.unconfirmed !== undefined) await findUnconfirmed(state)
+  const key = keyOf(state)
   if (isEarly && state.hasExchange) void lookAtLetters(state)
   if (isEnrolled(key) && isEarly) state.isVoid = await isVoid(state, key.entry).catch(() => false)
   if (isEnrolled(key) && !isEarly) return lookUp(state, key)
   const canEnrol = !isEnrolled(key) || state.isVoid === true
   if (addresses.length > 0 && canEnrol && (isEarly || election.phase === 'frozen')) return askDesks(state)
   news(state)
+}
+
+/** Takes up a key that too few desks had confirmed, if it is on the roll all the same. */
+async function findUnconfirmed(state: State): Promise<void> {
+  const key = keyOf(state)
+  if (key === undefined) return
+  for (const one of key.unconfirmed ?? []) {
+    const tried = { ...key, ...one, unconfirmed: undefined }
+    const status = await statusOf(state, tried).catch(() => undefined)
+    if (status?.isOnRoll === true) return void state.keys.keep(tried)
+  }
 }
 
 /** Asks the network whether the key is on the roll. */

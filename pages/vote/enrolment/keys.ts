@@ -33,11 +33,15 @@ export interface Key {
   readonly desks: readonly string[]
   /** The desk at which the voter went to log in last. */
   readonly desk?: string | undefined
-  /** After a log-in at `desk`, the desks on these hosts said that another entry stands. */
+  /** After a log-in at `desk`, the desks on these hosts refused the entry. */
   readonly contested?: { readonly desk: string; readonly hosts: readonly string[] } | undefined
+  /** Whether a hand-in has failed, so that the next log-in needs a new key. */
+  readonly isSpent?: boolean | undefined
+  /** Keys of this device that some desks have stored, but not enough; the newest first. One of them may get on the roll. */
+  readonly unconfirmed?: readonly Pick<Key, 'code' | 'nonce' | 'entry' | 'receipts'>[] | undefined
   /** Whom to ask for help with the log-in. */
   readonly contact?: string | undefined
-  /** Proofs that enrolment desks have the entry. None: the voter has not enrolled yet. */
+  /** Proofs that most enrolment desks have the entry. None: the voter has not enrolled yet. */
   readonly receipts: readonly DeskReceipt[]
   /** If the voter had a letter instead of a log-in. */
   readonly letter?: UsedLetter | undefined
@@ -95,6 +99,7 @@ function isKey(value: unknown): value is Key {
     typeof key.hidesWhoVotes === 'boolean' &&
     [key.contact, key.desk].every((text) => text === undefined || typeof text === 'string') &&
     [key.desks, key.receipts].every(Array.isArray) &&
+    (key.unconfirmed === undefined || Array.isArray(key.unconfirmed)) &&
     (key.contested === undefined || Array.isArray((key.contested as Key['contested'] | null)?.hosts)) &&
     (key.letter === undefined || Array.isArray((key.letter as Partial<UsedLetter> | null)?.earlier))
   )

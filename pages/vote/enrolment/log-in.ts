@@ -3,6 +3,7 @@
  * with a one-time reference behind `#` in the address, for which the desk gives out the token. The token stays in
  * memory, so a page that is closed before a desk has the entry needs a new log-in.
  */
+import { doubtsIn } from '../../../client/index.ts'
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../client/pages.ts'
 import type { Key, Keys } from './keys.ts'
 import {
@@ -26,17 +27,17 @@ export async function askDesks(state: State): Promise<void> {
     addresses.map((address) =>
       client.readDesk(address).then(
         (notice) => ({ address, notice }),
-        () => undefined,
+        () => ({ address, notice: undefined }),
       ),
     ),
   )
   const own = chooseDesk(
-    answers.filter((one) => one !== undefined).filter(({ notice }) => notice.election === election.uuid),
+    answers.filter(({ notice }) => notice === undefined || notice.election === election.uuid),
     keyOf(state)?.desk,
   )
   if (own !== undefined) state.desks = own
   // A desk that does not answer could be the one of this election.
-  else state.desks = { kind: answers.includes(undefined) ? 'away' : 'none' }
+  else state.desks = { kind: answers.some(({ notice }) => notice === undefined) ? 'away' : 'none' }
   if (own !== undefined && isOpen(own.notice) && usableKey(state) === undefined)
     try {
       state.prepared = await client.prepareLogIn({ election: election.uuid })
@@ -48,15 +49,17 @@ export async function askDesks(state: State): Promise<void> {
 
 /**
  * Chooses where the voter logs in, so that one desk cannot keep the voter out: at an open desk, and each time at the
- * next one. The entry goes to all desks that any of them names.
+ * next one. The entry goes to all these desks of the site, also to those without a notice, and to no address that only
+ * a desk names.
  */
 export function chooseDesk(
-  desks: readonly { readonly address: string; readonly notice: DeskNotice }[],
+  desks: readonly { readonly address: string; readonly notice: DeskNotice | undefined }[],
   last: string | undefined,
 ): Extract<Desks, { kind: 'there' }> | undefined {
-  const open = desks.filter(({ notice }) => isOpen(notice))
-  const next = open[open.findIndex(({ address }) => address === last) + 1] ?? open[0] ?? desks[0]
-  return next && { kind: 'there', ...next, all: [...new Set(desks.flatMap(({ notice }) => notice.desks))] }
+  const there = desks.flatMap(({ address, notice }) => (notice === undefined ? [] : [{ address, notice }]))
+  const open = there.filter(({ notice }) => isOpen(notice))
+  const next = open[open.findIndex(({ address }) => address === last) + 1] ?? open[0] ?? there[0]
+  return next && { kind: 'there', ...next, all: desks.map(({ address }) => address) }
 }
 
 /** Whether voters can log in now, by the clock of the device. */
@@ -77,8 +80,8 @@ export async function leave(state: State): Promise<boolean> {
   const { address: desk, notice, all } = desks
   const key = usableKey(state) ?? (prepared && newKey(election.uuid, prepared, notice))
   if (key === undefined) return true
-  const contested = keyOf(state)?.contested
-  if (!keys.keep({ ...key, contested, desk, desks: [...new Set([...key.desks, ...all])] })) return false
+  const { contested, unconfirmed } = keyOf(state) ?? {}
+  if (!keys.keep({ ...key, contested, unconfirmed, isSpent: false, desk, desks: all })) return false
   const returnTo = location.origin + location.pathname + location.search
   location.assign((await clientOf(visit)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }))
   return true
@@ -144,17 +147,17 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
   try {
     const client = await clientOf(visit)
     token = 'token' in logIn ? logIn.token : await client.takeToken({ desk, reference: logIn.reference })
-    const { receipts, refusals } = await client.handIn({ entry, token, desks })
-    const refusal = gravest({ receipts, refusals }, key)
-    if (refusal === undefined) {
-      keys.keep({ ...key, receipts })
+    const handed = await client.handIn({ entry, token, desks })
+    if (isAccepted(handed, key)) {
+      keys.keep({ ...key, receipts: handed.receipts, unconfirmed: undefined })
       state.hasJustEnrolled = true
       return show(undefined)
     }
-    const hosts = contestingHosts(refusals)
-    if (hosts.length > 0) keys.keep({ ...key, contested: { desk, hosts } })
-    const { code, message } = refusal
-    show({ kind: 'refused', code, message, token: PASSING.has(code) ? token : undefined })
+    keys.keep(spent(key, handed))
+    const { code, message } = gravest(handed)
+    const canPass = handed.refusals.some((one) => PASSING.has(one.code))
+    const isFinal = code !== 'unconfirmed' && !PASSING.has(code)
+    show({ kind: 'refused', code, message, token: canPass && !isFinal ? token : undefined })
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
     show({ kind: 'refused', code: token === undefined ? 'not-logged-in' : 'unreachable', message, token })
@@ -164,36 +167,68 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
 /** Refusals after which the same log-in can still succeed. */
 const PASSING: ReadonlySet<DeskFailure['code']> = new Set(['busy', 'provider-down', 'unreachable'])
 
-/** Refusals of one desk that hold although others gave a receipt: the registrars compare all entries. */
-const BINDING: readonly DeskFailure['code'][] = ['log-in-used', 'newer-entry']
+/** Maximum number of unconfirmed keys that a device keeps. Each costs a request when there is a roll. */
+const UNCONFIRMED_MAX = 16
 
-/** The hosts of the desks that say that another entry stands. One desk can have many addresses. */
-function contestingHosts(refusals: readonly DeskFailure[]): readonly string[] {
-  return refusals.filter(({ code }) => BINDING.includes(code)).map(({ desk }) => new URL(desk).host)
+/** The order in which refusals matter to the voter: first what only people can put right. */
+const GRAVEST_FIRST: readonly DeskFailure['code'][] = [
+  'log-in-used',
+  'newer-entry',
+  'not-on-list',
+  'several-on-list',
+  'not-open',
+  'token-invalid',
+  'ticket-invalid',
+  'other-election',
+  'malformed',
+  'not-logged-in',
+  'receipt-invalid',
+  'busy',
+  'provider-down',
+  'unreachable',
+]
+
+/** The hosts of the desks whose refusals leave the entry in doubt. */
+function doubtingHosts(handed: HandedIn, desk: string): readonly string[] {
+  return doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
 }
 
 /**
- * What the voter must know of several refusals: first what only people can put right. Undefined if the entry stands.
- * A desk that knows of another entry after log-ins at two different desks is ignored, or it could keep the voter out.
+ * Whether the voter is enrolled: most desks have confirmed the entry, and no doubt is left. A desk that refuses after
+ * log-ins at two different desks is ignored, or it could keep the voter out.
  */
-export function gravest(
-  { receipts, refusals }: HandedIn,
-  { desk, contested }: Pick<Key, 'desk' | 'contested'>,
-): DeskFailure | undefined {
-  const hasReceipt = receipts.length > 0
-  const liars = contested !== undefined && contested.desk !== desk ? contested.hosts : []
-  if (hasReceipt && contestingHosts(refusals).every((host) => liars.includes(host))) return undefined
-  const order: readonly DeskFailure['code'][] = hasReceipt
-    ? BINDING
-    : [
-        ...BINDING,
-        ...(['not-on-list', 'several-on-list', 'not-open', 'token-invalid', 'ticket-invalid'] as const),
-        ...(['other-election', 'malformed', 'not-logged-in', 'receipt-invalid'] as const),
-        ...(['busy', 'provider-down', 'unreachable'] as const),
-      ]
-  for (const code of order) {
-    const found = refusals.find((one) => one.code === code)
-    if (found !== undefined) return found
+function isAccepted(handed: HandedIn, { desk = '', contested }: Key): boolean {
+  const ignored = contested !== undefined && contested.desk !== desk ? contested.hosts : []
+  return handed.isConfirmed && doubtingHosts(handed, desk).every((host) => ignored.includes(host))
+}
+
+/** The key after a hand-in that has failed. */
+function spent(key: Key, handed: HandedIn): Key {
+  const { code, nonce, entry, desk = '', unconfirmed = [] } = key
+  const { receipts, isConfirmed } = handed
+  if (receipts.length === 0) return { ...key, isSpent: true }
+  const earlier = unconfirmed.filter((one) => one.nonce !== nonce)
+  return {
+    ...key,
+    isSpent: true,
+    unconfirmed: [{ code, nonce, entry, receipts }, ...earlier].slice(0, UNCONFIRMED_MAX),
+    // If most desks refuse, the log-in was bad, and their refusals say nothing against them.
+    contested: isConfirmed ? { desk, hosts: doubtingHosts(handed, desk) } : key.contested,
   }
-  return hasReceipt ? undefined : refusals[0]
+}
+
+interface Reason {
+  readonly code: DeskFailure['code'] | 'unconfirmed'
+  readonly message: string
+}
+
+/** What the voter must know of a hand-in that has failed. Against a receipt, only a reason of most desks is believed. */
+function gravest({ receipts, refusals, needed }: HandedIn): Reason {
+  for (const code of GRAVEST_FIRST) {
+    const found = refusals.filter((one) => one.code === code)
+    if (receipts.length === 0 ? found.length > 0 : found.length >= needed && !PASSING.has(code))
+      return found[0]!
+  }
+  if (receipts.length === 0 && refusals[0] !== undefined) return refusals[0]
+  return { code: 'unconfirmed', message: refusals.map(({ desk, code }) => `${desk} ${code}`).join(', ') }
 }

@@ -41,7 +41,7 @@ export type Arrival =
   /** `token` is there as long as the entry can be handed in again without a further log-in. */
   | {
       readonly kind: 'refused'
-      readonly code: DeskFailure['code'] | 'lost'
+      readonly code: DeskFailure['code'] | 'lost' | 'unconfirmed'
       readonly message: string
       readonly token?: string | undefined
     }
@@ -85,11 +85,11 @@ export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key
 export function usableKey(state: State): Key | undefined {
   const key = keyOf(state)
   // A desk that has seen the entry could hand it in ahead of the voter, and then replace it (`enrolment/book.ts`).
-  const isSpent = key?.contested !== undefined && key.receipts.length === 0
+  const isSpent = (key?.isSpent ?? key?.contested !== undefined) && key?.receipts.length === 0
   return state.isVoid === true || isSpent ? undefined : key
 }
 
-/** Whether an enrolment desk has the key's entry, or an exchange may have the key. */
+/** Whether most enrolment desks have the key's entry, or an exchange may have the key. */
 export function isEnrolled(key: Key | undefined): key is Key {
   return key !== undefined && (key.receipts.length > 0 || key.letter !== undefined)
 }

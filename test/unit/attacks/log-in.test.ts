@@ -1,15 +1,9 @@
 /** What the next person at a shared device, or one enrolment desk, tries with a voter's log-in. */
 import { strict as assert } from 'node:assert'
-import {
-  type DeskFailure,
-  type DeskNotice,
-  type DeskReceipt,
-  logInAddress,
-  takeToken,
-} from '../../../client/index.ts'
+import { type DeskNotice, logInAddress, takeToken } from '../../../client/index.ts'
 import { PERSON_BURST, REFERENCE_MS, REFERENCES_MAX } from '../../../enrolment/limits.ts'
 import { References } from '../../../enrolment/references.ts'
-import { chooseDesk, gravest } from '../../../pages/vote/enrolment/log-in.ts'
+import { chooseDesk } from '../../../pages/vote/enrolment/log-in.ts'
 import { anEnrolmentDesk, type TestDesk } from '../../support/enrolment-desk.ts'
 import { anIdentityProvider, type IdentityProvider, logInByForm } from '../../support/identity-provider.ts'
 import { anOpenEntry, type OpenEntry } from '../../support/log-in-entries.ts'
@@ -58,25 +52,19 @@ describe("the voters' page, when one desk cheats", () => {
     notice: { opensAt: 0, closesAt: Number.MAX_SAFE_INTEGER, desks: [A, B, C], ...changes } as DeskNotice,
   })
 
-  it('sends the entry to all desks although that desk names only itself', () => {
-    assert.deepEqual(chooseDesk([aDesk(A, { desks: [A] }), aDesk(B)], undefined)?.all, [A, B, C])
+  it('sends the entry to all desks of the site, also to a silent one, whatever that desk names', () => {
+    const desks = [
+      aDesk(A, { desks: ['https://other.example/'] }),
+      aDesk(B),
+      { address: C, notice: undefined },
+    ]
+    assert.deepEqual(chooseDesk(desks, undefined)?.all, [A, B, C])
   })
 
   it('logs in at another desk if that one says that it is closed, or if the last log-in went there', () => {
     assert.equal(chooseDesk([aDesk(A, { closesAt: 1 }), aDesk(B)], undefined)?.address, B)
     const chosen = [undefined, A, B].map((last) => chooseDesk([aDesk(A), aDesk(B)], last)?.address)
     assert.deepEqual(chosen, [A, B, A])
-  })
-
-  it('believes a desk that knows of another entry, but not after log-ins at two different desks', () => {
-    const receipts = [A, B].map((desk) => ({ desk }) as DeskReceipt)
-    const refusals: DeskFailure[] = [{ desk: `${C}alias/`, code: 'log-in-used', message: '' }]
-    const contested = { desk: A, hosts: ['c.example'] }
-    const keys = [{ desk: A }, { desk: A, contested }, { desk: B, contested }]
-    assert.deepEqual(
-      keys.map((key) => gravest({ receipts, refusals }, key)?.code),
-      ['log-in-used', 'log-in-used', undefined],
-    )
   })
 })
 

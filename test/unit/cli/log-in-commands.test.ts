@@ -208,6 +208,22 @@ describe('psephos credentials enrol --log-in', () => {
       assert.deepEqual(entries[0]?.tickets, entries[1]?.tickets)
     }))
 
+  it('does not say "enrolled" for one receipt of two, and keeps that credential beside the next one', () =>
+    inTown([], async (town) => {
+      const entries: Entry[] = []
+      const refusing: DeskAnswers = () => [401, { code: 'token-invalid', message: 'no token' }]
+      const failed = await withDesk(refusing, (other) =>
+        withDesk(aDesk(town, entries, { desks: [other] }), town.enrol),
+      )
+      assert.notEqual(failed.exitCode, 0)
+      assert.match(failed.stderr, /only 1 desk of the 2 that are needed/)
+      const first = readFileSync(town.path('mine.txt'), 'utf8')
+      const run = await withDesk(aDesk(town, entries), town.enrol)
+      assert.equal(run.exitCode, 0, run.stderr)
+      assert.notDeepEqual(entries[0]?.tickets, entries[1]?.tickets)
+      assert.equal(readFileSync(/\S+\.unconfirmed-\w+/.exec(run.stderr)![0], 'utf8'), first)
+    }))
+
   it('lets the voter try again at the same address after a log-in that failed', () =>
     inTown([], async (town) => {
       const good = aDesk(town, [])

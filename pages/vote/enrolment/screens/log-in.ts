@@ -17,7 +17,7 @@ export function logInScreen(state: State, arrival: Arrival): Screen {
   const { code, message, token } = arrival
   const contact = keyOf(state)?.contact
   return {
-    title: texts.refused,
+    title: code === 'unconfirmed' ? texts.unfinished : texts.refused,
     body: [
       // A desk of a later release may know further reasons.
       element('p', { class: 'lead' }, texts.refusals[code] ?? texts.refusals.malformed),

@@ -66,6 +66,8 @@ export const TEXTS: Texts = {
       'Kein Server für die Eintragung antwortet. Prüfen Sie, ob dieses Gerät mit dem Internet verbunden ist, und versuchen Sie es noch einmal. Schließen Sie diese Seite bis dahin nicht, sonst müssen Sie sich noch einmal anmelden.',
     'receipt-invalid':
       'Ein Server für die Eintragung hat geantwortet, aber seine Quittung ist falsch. Verlassen Sie sich nicht darauf: Melden Sie sich noch einmal an, und wenn es wieder geschieht, rufen Sie die zuständige Stelle an.',
+    unconfirmed:
+      'Nicht genug Stellen haben Ihre Eintragung bestätigt, deshalb zählt sie vielleicht nicht. Melden Sie sich auf der ersten Seite noch einmal an. Wenn es wieder geschieht, versuchen Sie es später, oder rufen Sie die zuständige Stelle an. Löschen Sie die Daten dieses Browsers nicht: Wenn die Eintragung doch zählt, können Sie hier abstimmen.',
     lost: 'Dieser Browser hat den Schlüssel nicht mehr, für den Sie sich angemeldet haben. Melden Sie sich noch einmal an, im selben Browser und nicht in einem privaten Fenster.',
   },
   tryAgain: 'Erneut versuchen',

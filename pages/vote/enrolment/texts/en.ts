@@ -2,7 +2,7 @@
 import type { DeskFailure } from '../../../../client/pages.ts'
 
 /** Why a log-in led to no entry: what happened, then what to do. */
-const REFUSALS: Readonly<Record<DeskFailure['code'] | 'lost', string>> = {
+const REFUSALS: Readonly<Record<DeskFailure['code'] | 'lost' | 'unconfirmed', string>> = {
   'not-open': 'Enrolment has not begun yet, or it is over. Look at the first page when it begins and ends.',
   'not-logged-in': 'You did not finish the log-in. Log in again.',
   'not-on-list':
@@ -27,6 +27,8 @@ const REFUSALS: Readonly<Record<DeskFailure['code'] | 'lost', string>> = {
     'No enrolment desk answers. Check whether this device is connected to the internet, then try again. Do not close this page until then, or you must log in again.',
   'receipt-invalid':
     'An enrolment desk answered, but its receipt is false. Do not rely on it: log in again, and if it happens again, call the office.',
+  unconfirmed:
+    'Not enough enrolment desks have confirmed your entry, so it may not count. Log in again from the first page. If it happens again, try later or call the office. Keep this browser’s data: if the entry does count, you can vote here.',
   lost: 'This browser no longer has the key for which you logged in. Log in again, in the same browser and not in a private window.',
 }
 
@@ -69,7 +71,7 @@ export const TEXTS = {
   entering: 'You are being enrolled',
   entryUnderWay: 'Your entry is on its way. Do not close this page yet.',
   refused: 'You are not enrolled',
-  refusals: REFUSALS as Readonly<Record<DeskFailure['code'] | 'lost', string>>,
+  refusals: REFUSALS as Readonly<Record<DeskFailure['code'] | 'lost' | 'unconfirmed', string>>,
   tryAgain: 'Try again',
   enrolled: 'You are enrolled',
   enrolledHelp: (time: string) => `You can vote from ${time}, on this device and without a log-in.`,

@@ -64,6 +64,8 @@ export const TEXTS: Texts = {
       'Ningún servidor de inscripción responde. Compruebe si este dispositivo está conectado a internet, e inténtelo de nuevo. No cierre esta página hasta entonces, o tendrá que iniciar sesión otra vez.',
     'receipt-invalid':
       'Un servidor de inscripción ha respondido, pero su recibo es falso. No se fíe de él: inicie sesión de nuevo y, si vuelve a ocurrir, llame a la oficina.',
+    unconfirmed:
+      'No hay suficientes confirmaciones de su inscripción, así que puede que no cuente. Inicie sesión de nuevo desde la primera página. Si vuelve a ocurrir, inténtelo más tarde o llame a la oficina. No borre los datos de este navegador: si la inscripción cuenta, podrá votar aquí.',
     lost: 'Este navegador ya no tiene la clave para la que inició sesión. Inicie sesión de nuevo, en el mismo navegador y no en una ventana privada.',
   },
   tryAgain: 'Intentar de nuevo',

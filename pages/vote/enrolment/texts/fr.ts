@@ -65,6 +65,8 @@ export const TEXTS: Texts = {
       'Aucun serveur d’inscription ne répond. Vérifiez que cet appareil est connecté à internet, puis réessayez. Ne fermez pas cette page d’ici là, sinon vous devrez vous connecter encore une fois.',
     'receipt-invalid':
       'Un serveur d’inscription a répondu, mais son reçu est faux. Ne vous y fiez pas : connectez-vous encore une fois, et si cela se reproduit, appelez le service.',
+    unconfirmed:
+      'Votre inscription n’a pas reçu assez de confirmations, elle risque donc de ne pas compter. Connectez-vous encore une fois depuis la première page. Si cela se reproduit, réessayez plus tard ou appelez le service. Gardez les données de ce navigateur. Si l’inscription compte, vous pourrez voter ici.',
     lost: 'Ce navigateur n’a plus la clé pour laquelle vous vous êtes connecté. Connectez-vous encore une fois, dans le même navigateur et pas dans une fenêtre privée.',
   },
   tryAgain: 'Réessayer',

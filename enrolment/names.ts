@@ -1,0 +1,27 @@
+/** Names the desks in a report. A desk writes its own file, so it could bear the name of another registrar. */
+import type { EvidenceHead } from './evidence.ts'
+
+/** Number of hexadecimal digits of a key that follow a doubtful name. */
+const KEY_DIGITS = 16
+
+/**
+ * Gives each file the name that most files have for its registrar's key. If the files disagree without a majority, or
+ * two desks have one name, the key follows the name.
+ */
+export function withAgreedNames(heads: readonly EvidenceHead[]): readonly EvidenceHead[] {
+  const agreed = heads.map((head) => agreedName(head, heads))
+  const names = heads.map(({ registrar }, i) => agreed[i] ?? registrar)
+  return heads.map((head, i) => {
+    const name = names[i]!
+    const isClear = agreed[i] !== undefined && names.indexOf(name) === names.lastIndexOf(name)
+    const registrar = isClear ? name : `${name} (key ${head.key.registrar.slice(0, KEY_DIGITS)})`
+    return { ...head, registrar }
+  })
+}
+
+function agreedName(own: EvidenceHead, heads: readonly EvidenceHead[]): string | undefined {
+  const said = heads
+    .map((head) => (head === own ? own.registrar : head.names?.[own.key.registrar]))
+    .filter((name) => name !== undefined)
+  return said.find((name) => 2 * said.filter((other) => other === name).length > said.length)
+}

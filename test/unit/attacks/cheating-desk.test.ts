@@ -1,0 +1,234 @@
+/** One enrolment desk of three cheats, or one voter does. The desks of Athens and Corinth are real. */
+import { strict as assert } from 'node:assert'
+import { toHex, unwrap, utf8 } from '../../../base/index.ts'
+import { handInAt } from '../../../client/enrolment/desks.ts'
+import type { Entry, LoggedIn } from '../../../client/index.ts'
+import { combination, GENERATOR, hashToScalar, pointToHex, precompute } from '../../../crypto/index.ts'
+import { ballotText } from '../../../election/answer-proofs.ts'
+import { anySignatureText } from '../../../election/any/ballot-json.ts'
+import { encryptNumbers } from '../../../election/any/create-ballot.ts'
+import { groupOf, NEUTRAL } from '../../../election/any/exchange.ts'
+import { anyBallotJson } from '../../../election/any/index.ts'
+import { Book } from '../../../enrolment/book.ts'
+import { type Merged, mergeEvidence } from '../../../enrolment/merge.ts'
+import { exchangesOf } from '../../../enrolment/terms.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { readVoterList } from '../../../office/index.ts'
+import { openKeys } from '../../../pages/vote/enrolment/keys.ts'
+import { handIn } from '../../../pages/vote/enrolment/log-in.ts'
+import { isEnrolled, type State, usableKey } from '../../../pages/vote/enrolment/state.ts'
+import { type AnsweringDesk, aDeskKey, aReceipt, startAnsweringDesk } from '../../support/answering-desk.ts'
+import { anEnrolmentDesk, DESK_ELECTION, type TestDesk } from '../../support/enrolment-desk.ts'
+import { anIdentityProvider, type IdentityProvider } from '../../support/identity-provider.ts'
+import { anOpenEntry, type OpenEntry } from '../../support/log-in-entries.ts'
+import { memoryDatabase } from '../../support/memory-database.ts'
+import {
+  anEnrolment,
+  DESKS,
+  type DeskContents,
+  type TestEnrolment,
+  type TestTicket,
+} from '../../support/merged-desks.ts'
+import { keyOf, privateKeyOf } from '../../support/parties.ts'
+import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+
+const VOTERS = 'name,email,weight\nAda,ada@x.example,1\nEve,eve@x.example,1\nMax,max@x.example,5\n'
+const KEYS = DESKS.map((name) => toHex(keyOf(name)))
+
+describe("the voters' page, with two honest desks and a cheating one", () => {
+  const place = { network: 'ab'.repeat(32), election: DESK_ELECTION }
+  let provider: IdentityProvider
+  let honest: TestDesk[]
+  let cheat: AnsweringDesk
+  let site: string[]
+  let state: State
+  let seconds: number
+  let isRefusing: boolean
+  beforeEach(async () => {
+    seconds = 2_000_000_000
+    isRefusing = false
+    provider = await anIdentityProvider({})
+    honest = []
+    for (const [i, name] of DESKS.slice(0, 2).entries())
+      honest.push(
+        await anEnrolmentDesk({
+          provider,
+          voters: VOTERS,
+          network: place.network,
+          registrarKey: privateKeyOf(name),
+          others: [1, 2],
+          dependencies: { now: () => 1000 * seconds },
+          settings: {
+            provider: {
+              issuer: provider.issuer,
+              name: 'P',
+              clientId: `desk-${i + 1}`,
+              scopes: [],
+              acr: [],
+            } as never,
+          },
+        }),
+      )
+    cheat = await startAnsweringDesk((_, entry) =>
+      isRefusing
+        ? [409, { code: 'log-in-used', message: '' }]
+        : [200, { ...aReceipt(place, entry!), key: aDeskKey(place, 'Sparta') }],
+    )
+    site = [...honest.map(({ address }) => address), `${cheat.address}/`]
+    const store = new Map<string, string>()
+    const keys = openKeys(() => ({ getItem: store.get.bind(store), setItem: store.set.bind(store) }) as never)
+    const client = {
+      handIn: ({ desks, ...entry }: LoggedIn & { desks: string[] }) =>
+        handInAt(desks, entry, { ...place, registrars: KEYS }),
+    }
+    state = {
+      keys,
+      election: { uuid: place.election },
+      visit: { replace: () => {}, voter: async () => client },
+    } as never
+  })
+  afterEach(async () => {
+    cheat.close()
+    await Promise.all([...honest.map((desk) => desk.stop()), provider.stop()])
+  })
+
+  function logIn({ nonce }: OpenEntry, desk: number): Promise<string> {
+    seconds += 5
+    return provider.token({
+      email: 'ada@x.example',
+      nonce,
+      aud: `desk-${desk + 1}`,
+      auth_time: seconds,
+      iat: seconds,
+    })
+  }
+
+  /** Returns what the page says after a log-in at the desk with this number. */
+  async function enrol(desk: number, open = anOpenEntry(place), token?: string): Promise<string | undefined> {
+    const { keys } = state
+    const { election } = place
+    const own = {
+      code: open.nonce,
+      nonce: open.nonce,
+      entry: JSON.stringify(open.with('')),
+      hidesWhoVotes: false,
+    }
+    keys.keep({ ...keys.of(election), ...own, election, receipts: [], desk: site[desk], desks: site })
+    await handIn(state, { token: token ?? (await logIn(open, desk)) })
+    if (isEnrolled(keys.of(election))) return 'enrolled'
+    return state.arrival?.kind === 'refused' ? state.arrival.code : undefined
+  }
+
+  it('does not say "enrolled" for the receipt of the desk that gave it a worthless token, and needs a new key', async () => {
+    assert.equal(await enrol(2, anOpenEntry(place), 'a.b.c'), 'token-invalid')
+    assert.equal(usableKey(state), undefined)
+    assert.equal(await enrol(0), 'enrolled')
+  })
+
+  it('counts a registrar once, however many addresses its desk has', async () => {
+    site.push(`${cheat.address}/second/`, `${cheat.address}/third/`)
+    assert.equal(await enrol(2, anOpenEntry(place), 'a.b.c'), 'token-invalid')
+  })
+
+  it('enrols with two desks of three, but keeps the key as unconfirmed with one of two', async () => {
+    cheat.close()
+    assert.equal(await enrol(0), 'enrolled')
+    site.splice(1, 1)
+    const open = anOpenEntry(place)
+    assert.equal(await enrol(0, open), 'unconfirmed')
+    assert.equal(state.keys.of(place.election)?.unconfirmed?.[0]?.code, open.nonce)
+  })
+
+  it('is not kept out by a desk that always refuses', async () => {
+    isRefusing = true
+    assert.deepEqual([await enrol(0), await enrol(1)], ['unconfirmed', 'enrolled'])
+  })
+
+  it('ignores a refusal if most desks confirm without the desk of the log-in', async () => {
+    isRefusing = true
+    assert.equal(await enrol(2), 'enrolled')
+  })
+
+  it('asks for another log-in if the cheating desk has put its own entry into one honest desk', async () => {
+    const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
+    const token = await logIn(own, 2)
+    await fetch(`${site[1]}entries`, {
+      method: 'POST',
+      body: JSON.stringify(taken.with(await logIn(taken, 2))),
+    })
+    assert.equal(await enrol(2, own, token), 'unconfirmed')
+    assert.equal(await enrol(0), 'enrolled')
+  })
+})
+
+describe('the entries of the desks', () => {
+  let town: TestEnrolment
+  before(() => {
+    town = anEnrolment()
+  })
+
+  function merge(contents: (desk: string) => DeskContents): Promise<Merged> {
+    return inTemporaryDirectory(async (directory) => {
+      const files = await Promise.all(DESKS.map((desk) => town.evidence(directory, desk, contents(desk))))
+      return mergeEvidence(files, unwrap(readVoterList(utf8(VOTERS))))
+    })
+  }
+
+  it('stay apart, with their notices, if two people log in with one nonce, whichever is first', async () => {
+    const [light, heavy] = [town.ticket(0).handed, town.ticket(4).handed]
+    const bare = ({ election, credential }: typeof light): typeof light => ({ election, credential })
+    const { network } = town.terms
+    const salt = toHex(systemRandom(32))
+    const nonce = toHex(systemRandom(32))
+    const entries: Entry[] = [
+      { network, salt, token: 'ada', tickets: [light, bare(heavy)] },
+      { network, salt, token: 'max', tickets: [bare(light), heavy] },
+    ]
+    for (const order of [
+      [0, 1],
+      [1, 0],
+    ]) {
+      const database = memoryDatabase()
+      const placeOf = ({ token }: Entry): number => (token === 'ada' ? 0 : 1)
+      const { book } = await Book.open(database, placeOf)
+      for (const place of order)
+        await book.enter({ entry: entries[place]!, nonce, place, at: 1, isTold: true })
+      const next = { ...entries[1]!, tickets: [town.ticket(4).handed] }
+      await book.enter({ entry: next, nonce: salt, place: 1, at: 2, isTold: true })
+      const { book: again } = await Book.open(database, placeOf)
+      assert.deepEqual([again.standing(0), again.standing(1), (await again.notices()).size], [nonce, salt, 2])
+    }
+  })
+
+  it("do not put a desk's faults under the name of another registrar", async () => {
+    const entries = [await town.entry('ada', [town.ticket(0)])]
+    const names = Object.fromEntries(KEYS.map((key, i) => [key, DESKS[i]!]))
+    for (const [head, blamed] of [
+      [{ names }, 'Sparta'],
+      [{}, `Athens (key ${KEYS[2]!.slice(0, 16)})`],
+    ] as const) {
+      const { faults } = await merge((desk) =>
+        desk === 'Sparta' ? { entries: [], head: { registrar: 'Athens' } } : { entries, head },
+      )
+      assert.deepEqual(
+        faults.map(({ desk }) => desk),
+        [blamed],
+      )
+      assert.match(faults[0]!.detail, /devices did not hand in there/)
+    }
+  })
+
+  it('do not count with the neutral element as a ticket, which would spoil the whole roll', async () => {
+    const { belenios } = exchangesOf(town.terms).get(town.uuids[groupOf(NEUTRAL, 2)]!)!
+    const text = ballotText(belenios.fingerprint, toHex(NEUTRAL))
+    const answers = [encryptNumbers(precompute(belenios.publicKey), text, GENERATOR, systemRandom)]
+    const unsigned = { uuid: belenios.uuid, electionHash: belenios.hash, credential: NEUTRAL, answers }
+    const challenge = hashToScalar(anySignatureText(unsigned) + pointToHex(combination([[GENERATOR, 7n]])))
+    const ballot = anyBallotJson({ ...unsigned, signature: { challenge, response: 7n } })
+    const neutral: TestTicket = { handed: { election: belenios.uuid, credential: toHex(NEUTRAL), ballot } }
+    const entries = [await town.entry('ada', [town.ticket(0)]), await town.entry('eve', [neutral])]
+    const { enrolled, faults } = await merge(() => ({ entries }))
+    assert.equal(enrolled, 1)
+    assert.match(faults[0]!.detail, /neutral element/)
+  })
+})

@@ -50,7 +50,7 @@ const receipt = (entry: Entry, changes: Partial<EntryReceipt> = {}): EntryReceip
 const NOTICE = aNotice(PLACE, { desks: ['https://a.example/'] })
 
 describe('enrolment desks', () => {
-  it('get an entry all at once, and one receipt is enough', async () => {
+  it('get an entry all at once, and each answers for itself', async () => {
     const got: (Entry | undefined)[] = []
     const good: DeskAnswers = (path, entry) => {
       got.push(entry)

@@ -1,4 +1,4 @@
-/** What `credentials enrol --log-in` does about a hand-in that too few desks have confirmed. */
+/** What `credentials enrol --log-in` does about a hand-in that too few desks have stored. */
 import { rename } from 'node:fs/promises'
 import { type HandedIn, registrarsIn } from '../../client/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -13,7 +13,7 @@ const NEXT = 'Repeat the command with all desks after --log-in: it logs in at th
 export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: string): OfficeError {
   const [{ code, message } = { code: 'receipt-invalid', message: '' }] = refusals
   const reason = reasonOfRefusal(code, message)
-  const stored = `${count(registrarsIn(receipts), 'desk')} of the ${needed} that are needed confirmed your entry`
+  const stored = `${count(registrarsIn(receipts), 'desk')} of the ${needed} that are needed stored your entry`
   const what = receipts.length === 0 ? reason : `only ${stored}, so it may not count: ${reason}`
   return new OfficeError(code, `${what}. ${NEXT}${help}`)
 }

@@ -62,14 +62,14 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
     if (kept !== undefined)
       context.progress(`${out} has your credential already, so this log-in goes on with it`)
     const handed = await logInAndHandIn(connection, file, desk, options, context)
-    const { receipts: fresh, refusals, isConfirmed } = handed
+    const { receipts: fresh, refusals, hasMajority } = handed
     const isFresh = (one: DeskReceipt): boolean => fresh.some((other) => other.desk === one.desk)
     const receipts = [...file.receipts.filter((one) => !isFresh(one)), ...fresh]
-    const isSure = isConfirmed && doubtsIn(handed, desk.address).length === 0
+    const isSure = hasMajority && doubtsIn(handed, desk.address).length === 0
     // A credential that was enrolled in an earlier run stays where it is.
-    const isSpent = !isConfirmed && file.receipts.length === 0
+    const isSpent = !hasMajority && file.receipts.length === 0
     await writeEnrolmentFile(out, { ...file, receipts, ...(isSpent && { failedAt: desk.address }) })
-    if (!isConfirmed) throw unconfirmed(handed, contactText(desk.notice))
+    if (!hasMajority) throw unconfirmed(handed, contactText(desk.notice))
     const advice = isSure
       ? 'Most desks have, which is enough'
       : 'Enrol again with another --out, and another desk first after --log-in, or your entry may not count'

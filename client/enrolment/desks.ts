@@ -69,7 +69,7 @@ export async function handInAt(
   const receipts = outcomes.filter((one) => 'receipt' in one)
   const refusals = outcomes.filter((one) => 'code' in one)
   const needed = Math.floor(Math.min(addresses.length, facts.registrars.length) / 2) + 1
-  return { receipts, refusals, needed, isConfirmed: registrarsIn(receipts) >= needed }
+  return { receipts, refusals, needed, hasMajority: registrarsIn(receipts) >= needed }
 }
 
 async function handInAtOne(

@@ -66,7 +66,7 @@ export function registrarsIn(receipts: readonly DeskReceipt[]): number {
 }
 
 /**
- * Returns the refusals that leave a confirmed entry in doubt after a log-in at `desk`. That desk can have got a second
+ * Returns the refusals that leave an entry with a majority in doubt after a log-in at `desk`. That desk can have got a second
  * log-in for an entry of its own, and can be "most desks" together with a desk that refused the voter's entry. So
  * refusals matter only if the majority depends on the receipt of that desk.
  */

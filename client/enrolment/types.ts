@@ -53,7 +53,7 @@ export interface HandedIn {
   /** How many registrars must give a receipt: more than half of the desks. An election has at most one desk for each registrar. */
   readonly needed: number
   /** Whether that many have. If not, the entry may count or not: keep its credential, and enrol with a new one through another desk. */
-  readonly isConfirmed: boolean
+  readonly hasMajority: boolean
 }
 
 /** What a desk has about the person who has logged in. */

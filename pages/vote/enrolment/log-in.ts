@@ -194,18 +194,18 @@ function doubtingHosts(handed: HandedIn, desk: string): readonly string[] {
 }
 
 /**
- * Whether the voter is enrolled: most desks have confirmed the entry, and no doubt is left. A desk that refuses after
+ * Whether the voter is enrolled: most desks have stored the entry, and no doubt is left. A desk that refuses after
  * log-ins at two different desks is ignored, or it could keep the voter out.
  */
 function isAccepted(handed: HandedIn, { desk = '', contested }: Key): boolean {
   const ignored = contested !== undefined && contested.desk !== desk ? contested.hosts : []
-  return handed.isConfirmed && doubtingHosts(handed, desk).every((host) => ignored.includes(host))
+  return handed.hasMajority && doubtingHosts(handed, desk).every((host) => ignored.includes(host))
 }
 
 /** The key after a hand-in that has failed. */
 function spent(key: Key, handed: HandedIn): Key {
   const { code, nonce, entry, desk = '', unconfirmed = [] } = key
-  const { receipts, isConfirmed } = handed
+  const { receipts, hasMajority } = handed
   if (receipts.length === 0) return { ...key, isSpent: true }
   const earlier = unconfirmed.filter((one) => one.nonce !== nonce)
   return {
@@ -213,7 +213,7 @@ function spent(key: Key, handed: HandedIn): Key {
     isSpent: true,
     unconfirmed: [{ code, nonce, entry, receipts }, ...earlier].slice(0, UNCONFIRMED_MAX),
     // If most desks refuse, the log-in was bad, and their refusals say nothing against them.
-    contested: isConfirmed ? { desk, hosts: doubtingHosts(handed, desk) } : key.contested,
+    contested: hasMajority ? { desk, hosts: doubtingHosts(handed, desk) } : key.contested,
   }
 }
 

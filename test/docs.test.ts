@@ -3,7 +3,13 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { commandsOf } from './support/document-commands.ts'
-import { checkFileNames, checkLinks, checkScripts, type MarkdownFile } from './support/document-rules.ts'
+import {
+  checkFileNames,
+  checkLinks,
+  checkScripts,
+  checkTestTitles,
+  type MarkdownFile,
+} from './support/document-rules.ts'
 import { filesBelow, ROOT, SOURCE_FOLDERS } from './support/source-files.ts'
 
 const FOLDERS: readonly string[] = [...SOURCE_FOLDERS, 'test', 'bench', 'docs', 'scripts']
@@ -19,6 +25,13 @@ describe('the documents', () => {
 
   it('link to files and headings that exist', () => {
     assert.deepEqual(checkLinks(DOCUMENTS, exists), [])
+  })
+
+  it('name tests that exist', () => {
+    assert.deepEqual(
+      checkTestTitles(DOCUMENTS, (path) => readFileSync(join(ROOT, path), 'utf8')),
+      [],
+    )
   })
 
   it('name npm scripts that exist', () => {
@@ -60,6 +73,14 @@ describe('the checks of the documents', () => {
       'docs/b.md: ../../a.md: there is no ../a.md',
       'docs/b.md: gone.md: there is no docs/gone.md',
     ])
+  })
+
+  it('convict a test that is not in its file', () => {
+    const text = '[a]: ../a.test.ts "holds"\n[b]: ../a.test.ts "is gone"\n'
+    assert.deepEqual(
+      checkTestTitles([{ path: 'docs/b.md', text }], () => "it('holds')"),
+      ['docs/b.md: a.test.ts has no test "is gone"'],
+    )
   })
 
   it('acquit links that are only quoted', () => {

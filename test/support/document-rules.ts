@@ -26,6 +26,19 @@ export function checkLinks(
   )
 }
 
+/** Finds links of the form `[name]: FILE.test.ts "title"` whose file has no test with these words in its title. */
+export function checkTestTitles(
+  documents: readonly MarkdownFile[],
+  textOf: (path: string) => string,
+): readonly string[] {
+  return documents.flatMap(({ path, text }) =>
+    [...text.matchAll(/^\[[^\]]+\]: (\S+\.test\.ts) "(.+)"$/gm)].flatMap(([, link = '', title = '']) => {
+      const file = posix.join(posix.dirname(path), link)
+      return textOf(file).includes(title) ? [] : [`${path}: ${file} has no test "${title}"`]
+    }),
+  )
+}
+
 /** Finds `npm run X`, `npm test` and `npm start` if package.json has no such script. */
 export function checkScripts(
   documents: readonly MarkdownFile[],

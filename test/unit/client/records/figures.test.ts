@@ -13,7 +13,7 @@ function withPaper(record: ElectionRecord, votes: bigint): ElectionRecord {
     ...{ strikesRoot: new Uint8Array(32), lists: [], named: 7, struck: 7, withdrawn: 0, leftOut: 0 },
     totals: record.draft.registrars.map((_, registrar) => ({ registrar, number: 1, totals })),
   }
-  return { ...record, paper }
+  return { ...record, roll: { ...record.roll!, voters: 100, totalWeight: 100n }, paper }
 }
 
 describe('the figures of elections', () => {

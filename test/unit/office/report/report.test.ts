@@ -110,7 +110,8 @@ describe('the report of an election', () => {
       .map((_, registrar) => ({ registrar, number: 1, totals }))
     const numbers = { named: 10_001, struck: 9998, withdrawn: 5, leftOut: 6 }
     const paper = { strikesRoot: new Uint8Array(32), lists: [], ...numbers, totals: stated }
-    const records = { ...chain.records, read: { ...read, record: { ...read.record, paper } } }
+    const roll = { ...read.record.roll!, voters: 20_000, totalWeight: 20_000n }
+    const records = { ...chain.records, read: { ...read, record: { ...read.record, roll, paper } } }
     const page = reportPage({ chain: { ...chain, records }, board })
     assert.match(page, /Electronic<\/th>.*On paper<\/th>.*Sum<\/th>/s)
     const [electronic] = read.record.result![0]!

@@ -200,6 +200,18 @@ describe('the entries of the desks', () => {
     }
   })
 
+  it('are still read and replaced if an earlier release stored them by their nonce alone', async () => {
+    const entry = await town.entry('ada', [town.ticket(0)])
+    const [old, next] = [systemRandom(32), toHex(systemRandom(32))]
+    const database = memoryDatabase()
+    const value = utf8(JSON.stringify({ entry, at: 1 }))
+    await database.write([{ type: 'put', key: Uint8Array.of(1, ...old), value }])
+    const { book } = await Book.open(database, () => 0)
+    assert.equal(book.standing(0), toHex(old))
+    assert.equal(await book.enter({ entry, nonce: next, place: 0, at: 2, isTold: false }), 'new')
+    assert.equal(await book.get(toHex(old)), undefined)
+  })
+
   it("do not put a desk's faults under the name of another registrar", async () => {
     const entries = [await town.entry('ada', [town.ticket(0)])]
     const names = Object.fromEntries(KEYS.map((key, i) => [key, DESKS[i]!]))

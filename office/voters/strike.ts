@@ -174,10 +174,15 @@ async function bothKinds(
         if (orFail(await client.voter(where, credential)).isOnRoll) return credential
       return undefined
     }
-    let credential = await onRollOf(uuid)
-    const kind = credential === undefined && exchanges.length > 0 ? tickets : credentials
-    if (others.length > 0) for (const { draft } of held) credential ??= await onRollOf(draft.uuid)
-    kind.push({ name, credential: credential ?? first })
+    const credential = await onRollOf(uuid)
+    // Another voter can hand in this voter's ticket as a credential. A key that is both is struck off as both.
+    let ticket: Uint8Array | undefined
+    if (credential !== undefined || others.length > 0)
+      for (const { draft } of held) ticket ??= await onRollOf(draft.uuid)
+    if (credential !== undefined || exchanges.length === 0)
+      credentials.push({ name, credential: credential ?? first })
+    if (ticket !== undefined || (credential === undefined && exchanges.length > 0))
+      tickets.push({ name, credential: ticket ?? first })
     tell(() => `${i + 1} of ${voters.length} voters looked up`)
   }
   return { credentials, tickets, held }

@@ -17,6 +17,7 @@ import { checkChunk, checkNextChunk } from './pending-roll.ts'
 import { hasPlace } from './place-set.ts'
 import { voterOf } from './roll.ts'
 import { safeguarded } from './safeguards.ts'
+import { verifyAuthor } from './sign.ts'
 import { phaseAfterOpen } from './sorting.ts'
 import { findElection, type State } from './state.ts'
 import { checkStep, stepOf } from './steps.ts'
@@ -28,10 +29,13 @@ import { neededOwners, ownerOf, trusteeName, trusteePlace } from './trustees.ts'
 import type { ElectionDraft, ElectionRecord, Phase } from './types.ts'
 
 /**
- * Checks a transaction for the pool: form, phase at `time`, authorship, roll, duplicates. Verifies no signatures or proofs.
+ * Checks a transaction for the pool: form, phase at `time`, authorship, roll, duplicates. Verifies no proofs.
  * It applies the limits of protocol version 4 in older versions, too, although a block of such a version may exceed them.
  */
 export function checkTransaction(state: State, transaction: Transaction, time: number): Checked {
+  // Finding an election's exchanges can cost far more than a signature, so a stranger must not be able to ask for it.
+  const author = transaction.kind === 'ticketStrike' ? verifyAuthor(state.networkId, transaction) : undefined
+  if (author?.ok === false) return author
   return checkIn(state, (uuid) => findElection(state, uuid), transaction, time, true)
 }
 

@@ -6,6 +6,7 @@ import { equalBytes, toHex } from '../base/index.ts'
 import { type Exchange, exchangeIn } from '../election/any/index.ts'
 import { type AnyElection, electionKey } from '../election/index.ts'
 import { electionOf, electionWith } from './election-state.ts'
+import { MAX_EXCHANGES } from './limits.ts'
 import { structureFault, trusteesOf } from './trustees.ts'
 import type { Ceremony, ElectionDraft, ElectionRecord, Party } from './types.ts'
 
@@ -32,9 +33,12 @@ export function countingExchanges<T extends { readonly record: Drafted }>(
   numbered: readonly T[],
 ): readonly (Exchange & { readonly found: T })[] {
   const counting: (Exchange & { readonly found: T })[] = []
-  for (const found of numbered) {
+  for (const found of numbered.slice(0, MAX_EXCHANGES)) {
+    // A later draft must not fill a gap, behind which the administrator has hidden further exchanges.
+    if (draftedAt(found.record) > draftedAt(election)) break
     const stated = exchangeIn(found.record.draft.questions)
     if (stated === undefined || exchangeFault(found.record, election) !== undefined) continue
+    if (!hasCommonTimes({ ...stated, found }, counting)) continue
     if (isVacant(stated, counting)) counting.push({ ...stated, found })
   }
   return counting
@@ -46,6 +50,15 @@ export function isLastCounting(
   numbered: readonly { readonly record: Drafted }[],
 ): boolean {
   return countingExchanges(election, numbered).some(({ found }) => found === numbered.at(-1))
+}
+
+type Found = Exchange & { readonly found: { readonly record: Drafted } }
+
+/** Whether an exchange is open as long as the others of its kind. A short one would keep the voters of its weight out. */
+function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]): boolean {
+  const { opensAt, closesAt } = found.record.draft
+  const first = earlier.find((other) => other.isReserve === isReserve)?.found.record.draft
+  return first === undefined || (first.opensAt === opensAt && first.closesAt === closesAt)
 }
 
 /** Whether the exchanges with lower numbers leave a place for this one. */

@@ -139,6 +139,8 @@ export const MAX_STRIKES = 128
 /** Ballots that a block sorts after closings, over all elections. Each ballot is one event of the board and takes 10 to 20 us. */
 export const MAX_BLOCK_SORTED = 16_384
 
+/** Maximum exchanges of one election, with their reserves: as many as a poll has electorates. */
+export const MAX_EXCHANGES = 256
 /** Tickets that one transaction names, and that trustees open together: a shuffle of them fits one transaction, and what comes out one block. */
 export const MAX_BATCH_TICKETS = 128
 /** So many tickets wait for each other before the closing, because a voter hides only among those of the same batch. */

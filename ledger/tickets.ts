@@ -23,7 +23,7 @@ import { compareCredentials } from '../election/index.ts'
 import { countingBallot, type ElectionState, type Find, withRecord } from './election-state.ts'
 import { countingExchanges, exchangeFaultInVersion3 } from './exchange.ts'
 import { type ChangeLog, ticketKey } from './image.ts'
-import { MAX_BATCH_TICKETS, MAX_VOTERS } from './limits.ts'
+import { MAX_BATCH_TICKETS, MAX_EXCHANGES, MAX_VOTERS } from './limits.ts'
 import { ZERO_ROOT } from './merkle.ts'
 import { numberOf } from './paper.ts'
 import { placeOf } from './roll.ts'
@@ -89,7 +89,8 @@ function heldExchanges(election: ElectionState, find: Find): readonly NumberedEx
 /** The exchanges that count. Version 3 also took those with other registrars, and several for the same voters. */
 function exchangesOf(election: ElectionState, find: Find): readonly NumberedExchange[] {
   const numbered: ElectionState[] = []
-  for (;;) {
+  const most = election.record.safeguards === undefined ? Number.POSITIVE_INFINITY : MAX_EXCHANGES
+  while (numbered.length < most) {
     const state = exchangeNumbered(election, numbered.length, find)
     if (state === undefined) break
     numbered.push(state)

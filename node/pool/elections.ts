@@ -1,13 +1,14 @@
 /**
- * The pool's verified transactions by share. Each election has a share, and so has each administrator, registrar and
- * validator. One of them must not take all space in the pool or in the blocks from the others. A transaction counts
+ * The pool's verified transactions by share. Each election has a share for its ballots, and each administrator,
+ * registrar, trustee and validator has one. One of them must not take all space in the pool or in the blocks from the others. A transaction counts
  * here only after its verification, because until then any stranger may have written its names (`arrivals.ts`).
  *
  * Space: a share may use up to ROOM_SHARE times the free space (Choudhury and Hahne, "Dynamic queue length thresholds
  * for shared-memory packet switches", 1998). So a single one can use nearly all of it, and leaves space for another.
  *
  * Blocks: the shares take turns with one transaction each, the oldest first. The share that waited longest for a place
- * in a block begins, so that each gets a turn even if a block has no space for all.
+ * in a block begins, so that each gets a turn even if a block has no space for all. An administrator can invent any
+ * number of trustees, so the trustees of one administrator's elections also take turns as a group.
  */
 import { assert, toHex } from '../../base/index.ts'
 import type { Transaction } from '../../ledger/index.ts'
@@ -15,15 +16,26 @@ import { ROOM_SHARE } from '../limits.ts'
 import type { PoolEntry } from './entry.ts'
 import { Line, type Link } from './line.ts'
 
-/** Returns the share of a transaction. That of an election's ballots and trustees is its uuid. */
-export function shareOf(transaction: Transaction): string {
+/** Returns the key of the administrator who drafted an election. */
+export type AdministratorOf = (uuid: string) => Uint8Array | undefined
+
+/** Returns the share of a transaction. That of an election's ballots is its uuid. */
+function shareOf(transaction: Transaction, administratorOf: AdministratorOf): string {
   if (transaction.kind === 'ballot') return transaction.ballot.uuid
   // The validator in evidence is the accused, not the author.
   if (transaction.kind === 'evidence') return '/evidence'
   if ('validator' in transaction) return `/validator/${toHex(transaction.validator)}`
   if ('administrator' in transaction) return `/administrator/${toHex(transaction.administrator)}`
   if ('registrar' in transaction) return `/registrar/${toHex(transaction.registrar)}`
-  return transaction.uuid
+  const administrator = toHex(administratorOf(transaction.uuid) ?? new Uint8Array(0))
+  return `${TRUSTEES}${administrator}/${toHex(transaction.trustee)}`
+}
+
+const TRUSTEES = '/trustees/'
+
+/** Returns the beginning of the shares of all trustees in the same group; undefined for the share of another party. */
+function groupOf(share: string): string | undefined {
+  return share.startsWith(TRUSTEES) ? share.slice(0, share.lastIndexOf('/') + 1) : undefined
 }
 
 /** A number of transactions, and their bytes. */
@@ -54,10 +66,15 @@ interface Part {
 export class PoolShares {
   /** The shares with transactions in the pool, in the order of their turns. */
   readonly #parts = new Map<string, Part>()
+  readonly #administratorOf: AdministratorOf
 
-  /** Whether a share may add one transaction of this size. */
-  hasRoom(share: string, size: number, left: Space): boolean {
-    return fits(this.#parts.get(share), size, left)
+  constructor(administratorOf: AdministratorOf) {
+    this.#administratorOf = administratorOf
+  }
+
+  /** Whether the share of a transaction of this size has space for it. */
+  hasRoom(transaction: Transaction, size: number, left: Space): boolean {
+    return fits(this.#parts.get(shareOf(transaction, this.#administratorOf)), size, left)
   }
 
   /** Lets a verified transaction wait for a block. Returns its place, for `remove`. */
@@ -71,7 +88,7 @@ export class PoolShares {
 
   /** Counts a transaction that begins (1) or ends (-1) to wait, and returns its part. */
   #count({ transaction, bytes }: PoolEntry, change: 1 | -1): Part {
-    const share = shareOf(transaction)
+    const share = shareOf(transaction, this.#administratorOf)
     let part = this.#parts.get(share)
     if (part === undefined) {
       assert(change === 1, 'a transaction is counted while it waits')
@@ -97,9 +114,13 @@ export class PoolShares {
     return found
   }
 
-  /** Moves shares to the end of the order, because a block contains transactions of theirs. */
-  served(shares: Iterable<string>): void {
-    for (const share of shares) {
+  /** Moves the shares of these transactions to the end of the order, behind the other shares of their groups. */
+  served(transactions: readonly Transaction[]): void {
+    const shares = new Set(transactions.map((transaction) => shareOf(transaction, this.#administratorOf)))
+    const groups = new Set([...shares].flatMap((share) => groupOf(share) ?? []))
+    const related =
+      groups.size === 0 ? [] : [...this.#parts.keys()].filter((share) => groups.has(groupOf(share) ?? ''))
+    for (const share of [...related, ...shares]) {
       const part = this.#parts.get(share)
       if (part === undefined) continue
       this.#parts.delete(share)

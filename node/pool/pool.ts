@@ -23,7 +23,6 @@ import {
 import type { Meter, QueueFill } from '../meter.ts'
 import { admissionOf, COME_LATER, EARLY } from './admission.ts'
 import type { Sender } from './arrivals.ts'
-import { shareOf } from './elections.ts'
 import {
   areSparse,
   detached,
@@ -75,7 +74,10 @@ export class Pool {
     this.#chain = dependencies.chain
     this.#dependencies = dependencies
     this.#clock = dependencies.clock
-    this.#space = new PoolSpace({ ...LIMITS, ...options })
+    this.#space = new PoolSpace(
+      { ...LIMITS, ...options },
+      (uuid) => electionRecord(this.#chain.state(), uuid)?.administrator,
+    )
     this.#chain.relyOn((id) => this.get(id)?.transaction.kind === 'ballot')
   }
 
@@ -154,7 +156,7 @@ export class Pool {
   drop(rejected: ReadonlyMap<string, Rejection>): void {
     const tried = [...rejected.keys()].flatMap((id) => this.get(id)?.transaction ?? [])
     // A rejected transaction uses up its share's turn. Otherwise a party could stay first in line with invalid ones.
-    this.#space.shares.served(new Set(tried.map(shareOf)))
+    this.#space.shares.served(tried)
     for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(id)
   }
 
@@ -336,7 +338,7 @@ export class Pool {
   afterCommit(committed: Committed): void {
     const { transactions } = committed.block
     for (const { id } of transactions) this.#remove(id)
-    this.#space.shares.served(new Set(transactions.map(({ transaction }) => shareOf(transaction))))
+    this.#space.shares.served(transactions.map(({ transaction }) => transaction))
     const takesBallots = (uuid: string): boolean => {
       const phase = electionRecord(committed.state, uuid)?.phase
       return phase === 'open' || phase === 'frozen'

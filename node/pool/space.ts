@@ -3,7 +3,7 @@ import { assert } from '../../base/index.ts'
 import type { Transaction } from '../../ledger/index.ts'
 import { MAX_VERIFIER_JOBS, VALIDATORS_RESERVE } from '../limits.ts'
 import { Arrivals, type Sender } from './arrivals.ts'
-import { PoolShares, shareOf } from './elections.ts'
+import { type AdministratorOf, PoolShares } from './elections.ts'
 import { isAboutValidators, type PoolEntry } from './entry.ts'
 import type { Link } from './line.ts'
 import { Slots } from './slots.ts'
@@ -14,12 +14,13 @@ export type PoolLimits = Readonly<
 
 export class PoolSpace {
   readonly arrivals: Arrivals = new Arrivals()
-  readonly shares: PoolShares = new PoolShares()
+  readonly shares: PoolShares
   readonly slots: Slots = new Slots()
   readonly limits: PoolLimits
   readonly #waiting = { count: 0, bytes: 0, ballots: 0 }
 
-  constructor(limits: PoolLimits) {
+  constructor(limits: PoolLimits, administratorOf: AdministratorOf) {
+    this.shares = new PoolShares(administratorOf)
     this.limits = limits
   }
 
@@ -45,7 +46,7 @@ export class PoolSpace {
   mayWait(transaction: Transaction, size: number): boolean {
     const count = this.limits.maxTransactions - this.#waiting.count
     const bytes = this.limits.maxBytes - this.#waiting.bytes
-    return this.shares.hasRoom(shareOf(transaction), size, { count, bytes })
+    return this.shares.hasRoom(transaction, size, { count, bytes })
   }
 
   /** Lets a verified transaction wait for a block. Returns its place, for `remove`. */

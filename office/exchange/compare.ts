@@ -52,7 +52,9 @@ async function requireSoundExchange(
   const election = orFail(await client.election(stated.election))
   const counting = orFail(await client.exchanges(election))
   if (!counting.some(({ read }) => read.record.draft.uuid === uuid)) {
-    const fault = exchangeFault(record, election.record) ?? 'the exchanges before it leave no place for it'
+    const fault =
+      exchangeFault(record, election.record) ??
+      'the exchanges before it leave no place for it, or have other times'
     throw new OfficeError(
       'roll-differs',
       `exchange ${uuid} does not count for election ${stated.election}: ${fault}. Do not sign a roll for it; tell the other registrars`,

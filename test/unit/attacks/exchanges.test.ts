@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../election/any/index.ts'
 import { publicCredential } from '../../../election/index.ts'
 import type { ElectionDraft } from '../../../ledger/index.ts'
-import { electionCeremony, provenCiphertexts } from '../../../ledger/index.ts'
+import { countingExchanges, electionCeremony, provenCiphertexts } from '../../../ledger/index.ts'
 import { writeRoll } from '../../../office/voters/credentials.ts'
 import { withChainCommands } from '../../support/chain-commands.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/exchange-builders.ts'
@@ -78,10 +78,19 @@ describe('a further exchange', () => {
   })
 
   it('is found out if the list of voters has too few people of its weight', async () => {
-    assert.match(await rollAfter(1000n, {}), /1 tickets of weight 1000 were exchanged.*only 0 people/)
+    const chain = aNewestChain()
+    const { election, exchanges } = draftExchanges(chain, [{ weight: 1000n, groups: 1 }])
+    const voters = exchangingVoters(exchanges[0]!, 2)
+    openExchange(chain, exchanges[0]!, voters)
+    holdExchange(chain, exchanges[0]!, voters)
+    await withChainCommands(chain, async ({ run, path, write }) => {
+      const list = write('voters.csv', 'name,weight\nAda,1000\nBo,1\n')
+      const made = await run('roll', 'exchange', election.uuid, '--out', path('roll'), '--voters', list)
+      assert.match(made.stderr, /2 tickets of weight 1000 were exchanged.*only 1 p/)
+    })
   })
 
-  it('counts only once for each weight and group, with the groups of the first one, and as one reserve', async () => {
+  it('counts only once for each weight and group, with the groups and times of the first one, and as one reserve', async () => {
     const plans: readonly (readonly [counts: boolean, Partial<Exchange>, Partial<ElectionDraft>?])[] = [
       [false, {}, { registrarThreshold: 1 }],
       [false, { isReserve: true }],
@@ -91,6 +100,7 @@ describe('a further exchange', () => {
       [false, { groups: 2, isReserve: true }],
       [true, { isReserve: true }],
       [false, { isReserve: true }],
+      [false, { weight: 2n }, { closesAt: anExchangeDraft(0).opensAt + 1 }],
       [true, { weight: 2n }],
     ]
     const drafts = plans.map(([, stated, changes], number) => anExchangeDraft(number, stated, changes))
@@ -104,6 +114,20 @@ describe('a further exchange', () => {
         plans.map(([counts]) => counts),
       )
     })
+  })
+
+  it('does not begin to count when a later draft fills the gap before it', () => {
+    const chain = aNewestChain()
+    const hidden = anExchangeDraft(2, { weight: 2n })
+    const gap = anExchangeDraft(1, { isReserve: true })
+    const drafts = [anExchangeDraft(0), hidden, ENROLLED, gap]
+    for (const draft of drafts) extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
+    const numbered = [drafts[0]!, gap, hidden].map(({ uuid }) => ({ record: recordOf(chain, uuid) }))
+    const counting = countingExchanges(recordOf(chain, ENROLLED.uuid), numbered)
+    assert.deepEqual(
+      counting.map(({ found }) => found),
+      numbered.slice(0, 1),
+    )
   })
 
   it('gets no roll from a registrar, nor does an exchange get the tickets of another group', async () => {

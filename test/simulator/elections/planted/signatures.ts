@@ -13,6 +13,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
         find: 'if (registrarsText(exchange.draft) === registrarsText(election.draft)) return undefined',
         replace: 'return undefined',
       },
+      { file: 'ledger/exchange.ts', find: 'return safeguards?.draftedAt ?? 0', replace: 'return 0' },
       { file: 'ledger/exchange.ts', find: 'if (isVacant(stated, counting)) ', replace: '' },
     ],
     // The registrars also compare the total weight with their list. If they refuse the roll, the election never opens.

@@ -11,7 +11,6 @@ import {
   WRONG_ACCELERATOR_TRANSACTIONS,
 } from '../../../../node/limits.ts'
 import { NO_METER } from '../../../../node/meter.ts'
-import { shareOf } from '../../../../node/pool/elections.ts'
 import { isNeverValid } from '../../../../node/pool/entry.ts'
 import { aCeremonyRun, anAttempt, certificateBy, dealingBy } from '../../../support/ceremony-builders.ts'
 import { CONTRADICTIONS, evidenceAgainst } from '../../../support/evidence-builders.ts'
@@ -153,9 +152,10 @@ describe('the pool', () => {
     await offer(busy!, 12)
     await offer(small!, 3)
     await offer(smallest!, 1)
+    const uuidOf = (one: Decoded['transaction']): string => (one.kind === 'ballot' ? one.ballot.uuid : '')
     const next = (count: number) => on.pool.candidates(count, Number.MAX_SAFE_INTEGER)
     const sizes = (count: number): readonly number[] => {
-      const uuids = next(count).map(({ transaction }) => shareOf(transaction))
+      const uuids = next(count).map(({ transaction }) => uuidOf(transaction))
       return [busy, small, smallest].map((uuid) => uuids.filter((one) => one === uuid).length)
     }
     assert.deepEqual(sizes(5), [2, 2, 1])
@@ -164,7 +164,7 @@ describe('the pool', () => {
     const order: string[] = []
     for (let blocks = 0; blocks < 5; blocks++) {
       const [{ transaction }] = next(1) as [Decoded]
-      order.push(shareOf(transaction))
+      order.push(uuidOf(transaction))
       await on.extend([transaction])
     }
     assert.deepEqual(order, [busy, small, smallest, busy, small])

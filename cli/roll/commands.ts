@@ -18,13 +18,15 @@ const REGISTER = [
 const COMPARING = `
 A roll has no names. With --voters alone, only the number of voters of each weight is compared. With --register, too,
 the register must have exactly the credentials of the roll, and exactly the people of your list, with their weights.
+For an exchange, give the registers of all exchanges whose rolls are published: no person may be in two groups.
 
 No comparison stops a registrar who made the credentials from voting with them, from sending wrong ones, or from naming
 the wrong owners in the register. Voters who make their own credentials prevent the first two.`
 const SIGNING = `${COMPARING}
 
 Keep the register, and keep it secret. Its fingerprint is noted beside your key, in KEY.registers, and \`roll strike\`
-then takes no other register.`
+then takes no other register. Nor does this command, for the same roll. For an exchange, KEY.people notes who has a
+ticket, so that you sign for no person in two groups.`
 
 export function defineRoll(program: Command): void {
   const roll = program

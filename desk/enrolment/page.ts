@@ -154,6 +154,10 @@ export async function signOnce(
   const { record } = await withNetwork(town!.options, person, async ({ client }) =>
     orFail(await client.election(uuid)),
   )
+  if (record.roll !== undefined && toHex(record.roll.hash) !== toHex(hash))
+    person.warn(
+      `NOT COMPARED: the list that was accepted for ${uuid} is not the one of this desk, so a person could be on it and on another list. Ask for the registers of all lists, and compare them at once with psephos roll check.`,
+    )
   if (record.roll !== undefined || record.phase === 'abandoned') return
   const isThere = record.rolls.some((one) => toHex(one.hash) === toHex(hash) && one.received === one.chunks)
   const key = keyPath(folder, 'registrar')

@@ -1,8 +1,10 @@
 /** After the voting: what is left of the voters on paper. Who was not struck off in time can have voted twice. */
 import { fromHex } from '../../base/index.ts'
 import { type ElectionRecord, undecidedStrikes } from '../../ledger/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { withNetwork } from '../../office/network.ts'
 import { type Html, html } from '../../office/report/html.ts'
-import { votedTwice } from '../../office/voters/double-votes.ts'
+import { struckKeys, votedTwice } from '../../office/voters/double-votes.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { actions, button, form, hidden } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
@@ -12,9 +14,18 @@ import { type PaperFile, paperFileOf } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
 import type { KnownVoter } from './search.ts'
 
-/** The voters of this desk whose strike may be missing. With several registrars, only the network knows whose. */
-function lateIn({ waiting, sent }: PaperFile, record: ElectionRecord): readonly KnownVoter[] {
-  return undecidedStrikes(record) > 0 ? [...waiting, ...sent] : waiting
+/** Returns the voters of this desk who are not struck off. The registrars' lists decide, because others strike off, too. */
+async function lateIn(
+  { town, work }: Visit,
+  { waiting, sent }: PaperFile,
+  record: ElectionRecord,
+): Promise<readonly KnownVoter[]> {
+  const doubtful = undecidedStrikes(record) > 0 ? [...waiting, ...sent] : waiting
+  if (doubtful.length === 0 || (record.paper ?? record.tickets) === undefined) return doubtful
+  const struck = await withNetwork(town!.options, work.person, ({ client }) =>
+    struckKeys(client, record.draft.uuid),
+  )
+  return doubtful.filter(({ credential }) => !struck.has(credential))
 }
 
 /** Says what remains to be done. */
@@ -28,10 +39,19 @@ export async function lateHtml(
   const t = visit.texts.paper
   const { waiting, sent, twice } = file
   const heading = html`<h2>${t.lateTitle}</h2>${workReport(visit, linkTo('paper', { election: uuid }))}`
-  const late = waiting.length + Math.min(undecidedStrikes(record), sent.length)
-  if (late === 0) return html`${heading}<p>${sent.length === 0 ? t.noneTicked : t.allDone}</p>`
+  const late = await lateIn(visit, file, record).catch((error: unknown) => {
+    if (!(error instanceof OfficeError)) throw error
+    return undefined
+  })
+  if (late === undefined) return html`${heading}<p class="panel">${visit.texts.errors['no-peer']}</p>`
+  if (waiting.length + sent.length === 0) return html`${heading}<p>${t.noneTicked}</p>`
+  if (late.length === 0) {
+    // No voter is left to look up, so the task is done.
+    if (twice === undefined) await paperFileOf(election.folder).change((before) => ({ ...before, twice: [] }))
+    return html`${heading}<p>${t.allDone}</p>`
+  }
   if (twice === undefined)
-    return html`${heading}<p class="panel">${t.late(late)}</p>
+    return html`${heading}<p class="panel">${t.late(late.length)}</p>
 ${form('paper', html`${hidden('election', uuid)}${actions(button(t.lookTwice, 'twice'))}`)}`
   if (twice.length === 0) return html`${heading}<p>${t.noneTwice}</p>`
   const unchecked = new Set(uncheckedAmong(twice, await paperPeopleOf(election)))
@@ -42,15 +62,15 @@ ${form('paper', html`${hidden('election', uuid)}${actions(button(t.lookTwice, 't
 
 /** Finds out who has voted twice, and keeps the answer. */
 export async function lookForTwice(
-  { town, work }: Visit,
+  visit: Visit,
   { uuid, folder }: ElectionVisit,
   record: ElectionRecord,
 ): Promise<void> {
   const paper = paperFileOf(folder)
-  const late = lateIn(await paper.read(), record)
-  const voters = late.map(({ name, credential }) => ({ name, credential: fromHex(credential)! }))
-  await work.begin(linkTo('paper', { election: uuid }), async (person) => {
-    const found = new Set(await votedTwice(uuid, voters, town!.options, person))
+  await visit.work.begin(linkTo('paper', { election: uuid }), async (person) => {
+    const late = await lateIn(visit, await paper.read(), record)
+    const voters = late.map(({ name, credential }) => ({ name, credential: fromHex(credential)! }))
+    const found = new Set(await votedTwice(uuid, voters, visit.town!.options, person))
     await paper.change((before) => ({ ...before, twice: late.filter((_, i) => found.has(voters[i]!)) }))
   })
 }

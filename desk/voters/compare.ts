@@ -3,13 +3,15 @@
 import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { equalBytes } from '../../base/index.ts'
+import { exchangeIn } from '../../election/any/index.ts'
 import type { Desk } from '../../office/desk.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
 import { PeopleDiffer } from '../../office/voters/compare.ts'
 import { mayFixRegister } from '../../office/voters/fixed-registers.ts'
-import { checkRoll, signRollFile } from '../../office/voters/roll.ts'
+import { checkRoll, readRoll, signRollFile } from '../../office/voters/roll.ts'
+import type { ListOptions } from '../../office/voters/roll-list.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
@@ -20,7 +22,7 @@ import { isPassphrase, keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { foreignRoll, mayMakeCodes, tasksOf } from '../tasks/index.ts'
-import { keepRegister, keptRegister } from './kept-register.ts'
+import { keepRegister, keptPath, keptRegister } from './kept-register.ts'
 
 export const comparePage: Page = {
   path: 'compare',
@@ -119,7 +121,13 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     place,
     async (person) => {
       const path = await compareAndKeep(visit, election, roll.bytes, register.bytes, person)
-      const options = { ...town!.options, key: keyPath(desk, 'registrar'), timeout: FINALITY_TIMEOUT_S }
+      const list = await exchangeList(election, path)
+      const options = {
+        ...town!.options,
+        ...list,
+        key: keyPath(desk, 'registrar'),
+        timeout: FINALITY_TIMEOUT_S,
+      }
       try {
         if (comparing === 'sign') await signRollFile(uuid, path, options, person)
       } finally {
@@ -129,6 +137,17 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     passphrase,
   )
   return { goTo: place }
+}
+
+/** Returns the files with which signing compares the people of an exchange with those of the other groups. */
+async function exchangeList(
+  { folder, journal, situation }: ElectionVisit,
+  roll: string,
+): Promise<ListOptions> {
+  if (exchangeIn(situation.election!.record.draft.questions) === undefined) return {}
+  const { file, options } = journal.voters!
+  const { hash } = await readRoll(roll)
+  return { ...options, voters: join(folder.path, file), register: [keptPath(folder, hash)] }
 }
 
 /** Compares the files of the other registrar, and keeps them only if they agree. Returns the path of the roll. */

@@ -11,7 +11,8 @@ import type { ComparedVoter } from '../../office/voters/compare.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 
-function pathOf({ path }: ElectionFolder, rollHash: Uint8Array): string {
+/** Returns the path at which the register of a roll is kept. */
+export function keptPath({ path }: ElectionFolder, rollHash: Uint8Array): string {
   return join(path, `register-${toHex(rollHash)}.csv`)
 }
 
@@ -21,7 +22,7 @@ export async function keepRegister(
   rollHash: Uint8Array,
   voters: readonly ComparedVoter[],
 ): Promise<void> {
-  const path = pathOf(folder, rollHash)
+  const path = keptPath(folder, rollHash)
   if (await exists(path)) return
   const draft = join(folder.path, 'register-new.csv')
   await rm(draft, { force: true })
@@ -33,6 +34,6 @@ export async function keepRegister(
 /** Returns the path of the kept register of the accepted roll; undefined if there is none. */
 export async function keptRegister({ folder, situation }: ElectionVisit): Promise<string | undefined> {
   const accepted = situation.election?.record.roll
-  const path = accepted && pathOf(folder, accepted.hash)
+  const path = accepted && keptPath(folder, accepted.hash)
   return path !== undefined && (await exists(path)) ? path : undefined
 }

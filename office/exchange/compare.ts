@@ -5,6 +5,8 @@ import { exchangeIn, groupOf } from '../../election/any/index.ts'
 import { type ElectionRecord, exchangeFault } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
+import { EXCHANGE_VOTERS_MIN } from '../limits.ts'
+import { count } from '../text.ts'
 import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } from './credentials.ts'
 
 /** A roll that a registrar wants to check or sign. */
@@ -23,7 +25,7 @@ export async function requireExchanged(
   desk: Desk,
 ): Promise<boolean> {
   const election = orFail(await client.election(uuid))
-  await requireSoundExchange(client, election.record, { file, entries })
+  await requireSoundExchange(client, election.record, { file, entries }, desk)
   const all = orFail(await client.exchanges(election))
   if (all.length === 0) return false
   const right = await exchangedRoll(uuid, all, options, desk)
@@ -40,11 +42,12 @@ export async function requireExchanged(
   )
 }
 
-/** Fails if the roll is for an exchange that does not count for its election, or has a ticket of another group. */
+/** Fails if the roll is for an exchange that does not count for its election, or has a ticket of another group. Warns of a small group. */
 async function requireSoundExchange(
   client: Client,
   record: ElectionRecord,
   { file, entries }: Omit<OtherRoll, 'hash'>,
+  desk: Pick<Desk, 'warn'>,
 ): Promise<void> {
   const { uuid, questions } = record.draft
   const stated = exchangeIn(questions)
@@ -66,5 +69,9 @@ async function requireSoundExchange(
     throw new OfficeError(
       'roll-differs',
       `${file} has tickets of another group than that of exchange ${uuid} (${strays.length} of ${entries.length}); use the roll that was made for this exchange`,
+    )
+  if (stated.groups > 1 && entries.length < EXCHANGE_VOTERS_MIN)
+    desk.warn(
+      `exchange ${uuid} has only ${count(entries.length, 'ticket')}, because the administrator split the voters into ${stated.groups} groups. Voters hide only within their group, so registrars can tell or guess whose credential is whose. Fewer groups would do: ask the administrator for a new draft.`,
     )
 }

@@ -77,7 +77,7 @@ export async function exchangedRoll(
 }
 
 /** The Belenios credentials hash of such a roll. */
-export function rollHash({ entries, isWeighted }: ExchangedRoll): Uint8Array {
+export function rollHash({ entries, isWeighted }: Pick<ExchangedRoll, 'entries' | 'isWeighted'>): Uint8Array {
   return payloadHash(publicCredentialsJson(entries, isWeighted))
 }
 

@@ -47,15 +47,16 @@ export function standingView({ read, ...exchange }: CertifiedExchange): ListedEx
 export function exchangesTable(exchanges: readonly CertifiedExchange[]): string {
   const hasResult = ({ read }: CertifiedExchange): boolean => read.record.phase === 'tallied'
   return table([
-    ['exchange', 'weight', 'group', 'opens', 'phase', 'tickets', 'ballots'],
+    ['exchange', 'weight', 'group', 'opens', 'closes', 'phase', 'tickets', 'ballots'],
     ...exchanges.map((one) => {
-      const { uuid, group, groups, opensAt, phase, tickets, ballots } = standingView(one)
+      const { uuid, group, groups, opensAt, closesAt, phase, tickets, ballots } = standingView(one)
       const isNeeded = !exchanges.some((first) => isReserveOf(one, first) && hasResult(first))
       return [
         `${uuid}${one.isReserve ? ' (in reserve)' : ''}`,
         toInteger(one.weight),
         `${group + 1} of ${groups}`,
         clockTime(Date.parse(opensAt)),
+        clockTime(Date.parse(closesAt)),
         isNeeded ? phase : 'not needed',
         tickets,
         ballots,

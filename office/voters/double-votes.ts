@@ -1,4 +1,6 @@
 /** Finds people who put a paper ballot into the box, but were not struck off in time, so that an electronic ballot from them counts, too. */
+import { fromHex, toHex } from '../../base/index.ts'
+import type { Client } from '../../client/index.ts'
 import type { Desk } from '../desk.ts'
 import { interrupted, OfficeError, orFail } from '../error.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
@@ -6,6 +8,25 @@ import type { PaperVoter } from './paper-voters.ts'
 
 /** Voters that are asked about at once: few enough for one node. */
 const AT_ONCE = 8
+
+/** Returns the credentials and tickets, in hexadecimal, that enough registrars have named to strike them off. */
+export async function struckKeys(client: Client, uuid: string): Promise<ReadonlySet<string>> {
+  const struck = new Set(orFail(await client.struckOff(uuid)))
+  if (orFail(await client.election(uuid)).record.tickets === undefined) return struck
+  const { read, acts } = orFail(await client.records(uuid))
+  const strikers = new Map<string, Set<string>>()
+  for (const { kind, transaction: id = '', height } of acts) {
+    if (kind !== 'ticketStrike') continue
+    const list = orFail(await client.transaction(fromHex(id, 32) ?? new Uint8Array(32)))
+    if (list?.kind !== 'ticketStrike')
+      throw new OfficeError('untrusted-answer', `no peer shows the list of tickets in block ${height}`)
+    for (const ticket of list.tickets.map(toHex))
+      strikers.set(ticket, (strikers.get(ticket) ?? new Set()).add(toHex(list.registrar)))
+  }
+  for (const [ticket, { size }] of strikers)
+    if (size >= read.record.draft.registrarThreshold) struck.add(ticket)
+  return struck
+}
 
 /** Returns those of the voters whose electronic ballot counts. Fails if only their tickets are known, because then nobody can tell. */
 export function votedTwice(

@@ -12,6 +12,7 @@ import { toHex } from '../../base/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import { exists } from '../../node/home/home.ts'
 import type { Desk } from '../desk.ts'
+import { OfficeError } from '../error.ts'
 import { readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import type { Pen } from '../offices.ts'
@@ -23,22 +24,8 @@ export function mayFixRegister({ phase }: ElectionRecord): boolean {
   return phase === 'draft' || phase === 'frozen'
 }
 
-/** Warns if the registers of a roll cannot be noted. `key` is the path of the registrar's key. */
-export async function warnIfNotNoted(
-  key: string,
-  record: ElectionRecord,
-  desk: Pick<Desk, 'warn'>,
-): Promise<void> {
-  const warn = (reason: string): void =>
-    desk.warn(
-      `the register is not noted, because ${reason}. So psephos roll strike cannot check that it gets the same one; keep it where no other registrar can change it.`,
-    )
-  if (!mayFixRegister(record)) warn('the voting has begun')
-  else if (!(await canNote(key))) warn(`${key}.registers cannot be written`)
-}
-
 /** Whether the key's folder takes new files. Keys are often on read-only media. */
-function canNote(key: string): Promise<boolean> {
+export function canNote(key: string): Promise<boolean> {
   return access(dirname(key), constants.W_OK).then(
     () => true,
     () => false,
@@ -58,17 +45,34 @@ async function notesOf(key: string): Promise<readonly string[]> {
   return (await exists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n').filter(Boolean) : []
 }
 
-/** Notes the fingerprints of the registers of a roll, unless the folder of the key is read-only. */
+/**
+ * Notes the fingerprints of the registers of a roll, or warns that it cannot. The first ones stay, and others are
+ * refused. `key` is the path of the registrar's key.
+ */
 export async function fixRegisters(
   key: string,
-  uuid: string,
+  record: ElectionRecord,
   rollHash: Uint8Array,
   fingerprints: readonly string[],
+  desk: Pick<Desk, 'warn'>,
 ): Promise<void> {
-  if (!(await canNote(key))) return
-  const added = fingerprints.map((fingerprint) => `${uuid} ${toHex(rollHash)} ${fingerprint}`)
-  const notes = new Set([...(await notesOf(key)), ...added])
-  await replaceFile(`${key}.registers`, `${[...notes].join('\n')}\n`, 0o600)
+  const roll = `${record.draft.uuid} ${toHex(rollHash)} `
+  const added = fingerprints.map((fingerprint) => `${roll}${fingerprint}`)
+  const notes = await notesOf(key)
+  const first = new Set(notes.filter((note) => note.startsWith(roll)))
+  if (added.every((note) => first.has(note))) return
+  if (first.size > 0)
+    throw new OfficeError(
+      'register-differs',
+      'you have already compared this roll with another register, and the first one stays. Give that one. A later register could give one voter the credential of another, so ask its maker why it differs',
+    )
+  const warn = (reason: string): void =>
+    desk.warn(
+      `the register is not noted, because ${reason}. So psephos roll strike cannot check that it gets the same one; keep it where no other registrar can change it.`,
+    )
+  if (!mayFixRegister(record)) warn('the voting has begun')
+  else if (!(await canNote(key))) warn(`${key}.registers cannot be written`)
+  else await replaceFile(`${key}.registers`, `${[...notes, ...added].join('\n')}\n`, 0o600)
 }
 
 /** Returns the fingerprints that were noted for the accepted rolls of these elections. */

@@ -1,11 +1,19 @@
 /** Reads a registrar's own list of voters and the registers of a roll, and compares the roll with them. */
+import type { Client } from '../../client/index.ts'
 import { exchangeIn } from '../../election/any/index.ts'
 import type { RollEntry } from '../../election/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { usageError } from '../error.ts'
+import {
+  noteHolders,
+  otherExchanges,
+  requireOneGroupEach,
+  type Signer,
+  splitRegisters,
+} from '../exchange/groups.ts'
 import { type ComparedVoter, compareNumbers, comparePeople, quotedNames } from './compare.ts'
-import { warnIfNotNoted } from './fixed-registers.ts'
+import { fingerprintOf, fixRegisters } from './fixed-registers.ts'
 import { type Registered, readRegister } from './register.ts'
 import type { VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
@@ -27,30 +35,52 @@ export interface Comparison {
   readonly registers: readonly (readonly Registered[])[]
 }
 
-/** Compares as much as the options allow, and throws if something differs. `record` is the roll's election, if it is known. With the `key` of a signer, warns if the registers cannot be noted. */
+/** The election or exchange that a roll is for, and the registrar if the roll is to be signed. */
+export interface RollPlace {
+  readonly client: Client
+  readonly record: ElectionRecord
+  readonly signer?: Signer
+}
+
+/** Compares as much as the options allow, and throws if something differs. For a signer, notes the registers. */
 export async function compareWithList(
-  { file, entries }: { readonly file: string; readonly entries: readonly RollEntry[] },
-  record: ElectionRecord | undefined,
-  options: ListOptions & { readonly key?: string },
+  {
+    file,
+    entries,
+    hash,
+  }: { readonly file: string; readonly entries: readonly RollEntry[]; readonly hash: Uint8Array },
+  place: RollPlace | undefined,
+  options: ListOptions & { readonly despiteExchange?: boolean },
   desk: Desk,
 ): Promise<Comparison> {
-  const { voters: path, register: files = [] } = options
+  const { voters: path, register: files = [], despiteExchange = false } = options
   if (path === undefined && files.length > 0)
     throw usageError('--register needs your own list of voters to compare it with: add --voters FILE')
   if (path === undefined) return { compared: 'nothing', people: [], registers: [] }
-  const { voters } = await votersIn(path, options, desk)
+  const { voters: list } = await votersIn(path, options, desk)
   if (files.length === 0) {
-    compareNumbers(file, entries, path, voters)
+    compareNumbers(file, entries, path, list)
     return { compared: 'numbers', people: [], registers: [] }
   }
-  const registers: (readonly Registered[])[] = []
-  for (const one of files) registers.push(await readRegister(record?.draft.uuid ?? '', one))
+  const { record, signer } = place ?? {}
+  const uuid = record?.draft.uuid ?? ''
+  const all: (readonly Registered[])[] = []
+  for (const one of files) all.push(await readRegister(uuid, one))
   const exchange = record && exchangeIn(record.draft.questions)
-  const { voters: people, withoutTicket } = comparePeople(entries, registers.flat(), voters, exchange)
+  const others = place === undefined ? [] : await otherExchanges(place.client, place.record)
+  const { own: registers, given } = splitRegisters(all, hash, others, list)
+  const { voters: people, withoutTicket } = comparePeople(entries, registers.flat(), list, exchange)
+  const holders = exchange && { uuid, exchange, people }
+  if (holders !== undefined)
+    await requireOneGroupEach(holders, { others, given, list, signer, despiteExchange }, desk)
   if (withoutTicket.length > 0)
     desk.warn(
       `${withoutTicket.length} voters of this weight have no ticket for this exchange: ${quotedNames(withoutTicket)}. Make sure that they are in another group, or did not enrol.`,
     )
-  if (options.key !== undefined && record !== undefined) await warnIfNotNoted(options.key, record, desk)
+  if (signer !== undefined && record !== undefined) {
+    const fingerprints = registers.map((register) => fingerprintOf(register, signer.pen))
+    await fixRegisters(signer.key, record, hash, fingerprints, desk)
+    if (holders !== undefined) await noteHolders(signer, holders, hash)
+  }
   return { compared: 'people', people, registers }
 }

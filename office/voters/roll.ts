@@ -22,8 +22,7 @@ import { type Connection, type NetworkOptions, withNetwork } from '../network.ts
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
 import { showBeforeSigning } from '../records/custody.ts'
 import { lookUntil, send } from '../transact.ts'
-import { fingerprintOf, fixRegisters, mayFixRegister } from './fixed-registers.ts'
-import { type Comparison, compareWithList, type ListOptions } from './roll-list.ts'
+import { type Comparison, compareWithList, type ListOptions, type RollPlace } from './roll-list.ts'
 import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
 
 /** A roll file that was read and checked. */
@@ -97,7 +96,8 @@ export async function publishRollFile(
         `election ${uuid} already has an accepted roll of ${record.roll.voters} voters, which nobody can change`,
       )
     const isExchanged = await requireRight(connection, uuid, { ...roll, file }, options, desk)
-    const compared = await compareAndFix(record, { ...roll, file }, registrar, options, desk)
+    const place = { client: connection.client, record, signer: { key: options.key, pen: registrar } }
+    const { compared } = await compareWithList({ ...roll, file }, place, options, desk)
     // An exchange has no votes that its result could reveal.
     const isExchange = exchangeIn(record.draft.questions) !== undefined
     const weights = warnOfWeights(roll.entries, isExchange ? { warn: () => {} } : desk)
@@ -135,7 +135,8 @@ export async function signRollFile(
         `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; publish it with psephos roll publish ${uuid} ${file}`,
       )
     const isExchanged = await requireRight(connection, uuid, { ...roll, file }, options, desk)
-    const compared = await compareAndFix(record, { ...roll, file }, registrar, options, desk)
+    const place = { client: connection.client, record, signer: { key: options.key, pen: registrar } }
+    const { compared } = await compareWithList({ ...roll, file }, place, options, desk)
     const signed = await signRoll(connection, uuid, roll, registrar, options.timeout)
     return { ...signedRoll(roll, signed), compared, isExchanged }
   })
@@ -157,21 +158,6 @@ async function requireRight(
   const isExchanged = await requireExchanged(client, uuid, roll, options, desk)
   if (isExchanged) desk.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
   return isExchanged
-}
-
-/** Compares a roll with the registrar's own list, and notes its registers for later strikes. */
-async function compareAndFix(
-  record: ElectionRecord,
-  roll: RollFile & { readonly file: string },
-  registrar: Pen,
-  options: SigningOptions,
-  desk: Desk,
-): Promise<Comparison['compared']> {
-  const { compared, registers } = await compareWithList(roll, record, options, desk)
-  const fingerprints = registers.map((register) => fingerprintOf(register, registrar))
-  if (fingerprints.length > 0 && mayFixRegister(record))
-    await fixRegisters(options.key, record.draft.uuid, roll.hash, fingerprints)
-  return compared
 }
 
 function signedRoll(roll: RollFile, record: ElectionRecord): Omit<SignedRoll, 'compared' | 'isExchanged'> {
@@ -292,8 +278,8 @@ export async function checkRoll(file: string, options: RollCheckOptions, desk: D
   const { election: uuid } = options
   const roll = await readRoll(file)
   const weights = warnOfWeights(roll.entries, desk)
-  const compare = (record?: ElectionRecord): Promise<Comparison> =>
-    compareWithList({ ...roll, file }, record, options, desk)
+  const compare = (place?: RollPlace): Promise<Comparison> =>
+    compareWithList({ ...roll, file }, place, options, desk)
   if (uuid === undefined) return { roll, weights, ...(await compare()) }
   return withNetwork(options, desk, async ({ client }) => {
     const read = orFail(await client.election(uuid))
@@ -305,7 +291,7 @@ export async function checkRoll(file: string, options: RollCheckOptions, desk: D
         'roll-differs',
         `election ${uuid} has accepted another roll, of ${record.roll.voters} voters, with hash ${toHex(record.roll.hash)}`,
       )
-    const comparison = await compare(record)
+    const comparison = await compare({ client, record })
     const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, options, desk)
     const isPublished = standing !== undefined
     const accepted = standing?.accepted === true

@@ -70,6 +70,29 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
       { protocolVersion: 3 },
     ))
 
+  it('are called late only if they are not struck off, whatever one registrar has named alone', async () => {
+    for (const isStruck of [true, false])
+      await atADesk(
+        async (scene) => {
+          const { chain } = scene
+          await anOpenVote(scene)
+          const browser = await scene.restart()
+          await browser.send('paper', { election: ELECTION, voter: toHex(ticketOf(1)) })
+          const page = await browser.open(`strike?election=${ELECTION}`)
+          const seen = /name="seen" value="(\w+)"/.exec(page.text)?.[1] ?? ''
+          await browser.send('strike', { election: ELECTION, seen, passphrase: PASSPHRASE })
+          extend(chain, [aTicketStrike(chain, 'registrar 2', isStruck ? [1, 2] : [2])])
+          closeElection(chain, ELECTION)
+          const { text } = await (await scene.restart()).open(`paper?election=${ELECTION}`)
+          assert.match(
+            text,
+            isStruck ? /were struck off in time/ : /1 voter was ticked off, but not struck off/,
+          )
+        },
+        { protocolVersion: 3 },
+      )
+  })
+
   it("are not taken from a file that has another voter's ticket or credential beside a name", () =>
     atADesk(
       async (scene) => {

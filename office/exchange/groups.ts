@@ -1,0 +1,180 @@
+/**
+ * Compares the people of an exchange with those of the election's other exchanges, so that no person has tickets in two
+ * groups. An exchange and its reserve are one group.
+ *
+ * The people of another exchange are known from its register, if that is given, or from the time when this registrar
+ * signed its roll. The folder `KEY.people` has a file for each such roll, with an HMAC under the key for each person.
+ */
+import { createHmac } from 'node:crypto'
+import { join } from 'node:path'
+import { equalBytes, toHex } from '../../base/index.ts'
+import type { CertifiedExchange, Client } from '../../client/index.ts'
+import { type Exchange, exchangeIn, isReserveOf } from '../../election/any/index.ts'
+import { compareCredentials } from '../../election/index.ts'
+import type { ElectionRecord } from '../../ledger/index.ts'
+import { exists } from '../../node/home/home.ts'
+import type { Desk } from '../desk.ts'
+import { OfficeError, orFail } from '../error.ts'
+import { makePrivateDirectory, readText, replaceFile } from '../files.ts'
+import { ROLL_BYTES_MAX } from '../limits.ts'
+import type { Pen } from '../offices.ts'
+import { comparePeople, labelOf, personKey, quotedNames } from '../voters/compare.ts'
+import { canNote } from '../voters/fixed-registers.ts'
+import type { Registered } from '../voters/register.ts'
+import type { Voter } from '../voters/voter-list.ts'
+import { rollHash } from './credentials.ts'
+
+/** A registrar who signs. `key` is the path of the private key. */
+export interface Signer {
+  readonly key: string
+  readonly pen: Pen
+}
+
+/** The people of the registrar's list who have a ticket for an exchange. */
+export interface Holders {
+  readonly uuid: string
+  readonly exchange: Exchange
+  readonly people: readonly Voter[]
+}
+
+type Register = readonly Registered[]
+
+/** Returns the other exchanges of the same election; none if the record is not that of an exchange. */
+export async function otherExchanges(
+  client: Client,
+  { draft }: ElectionRecord,
+): Promise<readonly CertifiedExchange[]> {
+  const stated = exchangeIn(draft.questions)
+  if (stated === undefined) return []
+  const all = orFail(await client.exchanges(orFail(await client.election(stated.election))))
+  return all.filter(({ read }) => read.record.draft.uuid !== draft.uuid)
+}
+
+/** Returns the hash of the accepted roll, or those of the rolls that can still be accepted. */
+function hashesOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[] {
+  return (roll === undefined ? rolls : [roll]).map(({ hash }) => hash)
+}
+
+/** Sets apart the registers that have exactly the tickets of another exchange's roll, and finds their people. */
+export function splitRegisters(
+  registers: readonly Register[],
+  ownHash: Uint8Array,
+  others: readonly CertifiedExchange[],
+  list: readonly Voter[],
+): { readonly own: readonly Register[]; readonly given: readonly Holders[] } {
+  if (others.length === 0 || registers.length === 1) return { own: registers, given: [] }
+  const own: Register[] = []
+  const given: Holders[] = []
+  for (const register of registers) {
+    const tickets = register.map((person) => person.credentialOf()).sort(compareCredentials)
+    const entries = tickets.map((credential) => ({ credential, weight: 1n }))
+    const hash = rollHash({ entries, isWeighted: false })
+    const owners = others.filter(({ read }) => hashesOf(read.record).some((one) => equalBytes(one, hash)))
+    if (owners.length === 0 || equalBytes(hash, ownHash)) own.push(register)
+    for (const exchange of owners) {
+      const { voters: people } = comparePeople(entries, register, list, exchange)
+      given.push({ uuid: exchange.read.record.draft.uuid, exchange, people })
+    }
+  }
+  return { own, given }
+}
+
+const groupKey = ({ weight, group }: Exchange): string => `${weight} ${group}`
+
+function notePath({ key }: Signer, uuid: string, hash: Uint8Array): string {
+  return join(`${key}.people`, `${uuid}-${toHex(hash)}`)
+}
+
+function markOf({ pen }: Signer, { election }: Exchange, voter: Voter): string {
+  const text = `psephos/ticket-holder\n${election}\n${personKey(voter)}`
+  return createHmac('sha256', pen.privateKey).update(text).digest().toString('base64url', 0, 15)
+}
+
+/** Notes who has a ticket of this roll, unless the folder of the key is read-only. */
+export async function noteHolders(
+  signer: Signer,
+  { uuid, exchange, people }: Holders,
+  hash: Uint8Array,
+): Promise<void> {
+  if (!(await canNote(signer.key))) return
+  await makePrivateDirectory(`${signer.key}.people`)
+  const marks = people.map((voter) => markOf(signer, exchange, voter)).sort()
+  await replaceFile(notePath(signer, uuid, hash), marks.join('\n'), 0o600)
+}
+
+/** Reads the noted people of these exchanges. A note is not whole if the list has changed for one of them. */
+async function notedHolders(
+  signer: Signer,
+  others: readonly CertifiedExchange[],
+  list: readonly Voter[],
+): Promise<readonly (Holders & { readonly isWhole: boolean })[]> {
+  const noted = []
+  let voters: ReadonlyMap<string, Voter> | undefined
+  for (const exchange of others)
+    for (const hash of hashesOf(exchange.read.record)) {
+      const { uuid } = exchange.read.record.draft
+      const path = notePath(signer, uuid, hash)
+      if (!(await exists(path))) continue
+      voters ??= new Map(list.map((voter) => [markOf(signer, exchange, voter), voter]))
+      const marks = (await readText(path, ROLL_BYTES_MAX)).split('\n')
+      const people = marks.flatMap((mark) => voters?.get(mark) ?? [])
+      noted.push({ uuid, exchange, people, isWhole: people.length === marks.length })
+    }
+  return noted
+}
+
+/** What a roll's people are compared with. */
+export interface OtherGroups {
+  readonly others: readonly CertifiedExchange[]
+  /** The people in the registers of other exchanges that were given. */
+  readonly given: readonly Holders[]
+  readonly list: readonly Voter[]
+  readonly signer: Signer | undefined
+  /** Only warns of people in two groups. */
+  readonly despiteExchange: boolean
+}
+
+/** Fails if a person has tickets in two groups, and warns of the exchanges whose people are not known. */
+export async function requireOneGroupEach(
+  own: Holders,
+  { others, given, list, signer, despiteExchange }: OtherGroups,
+  desk: Pick<Desk, 'warn'>,
+): Promise<void> {
+  const isUnused = (one: CertifiedExchange): boolean =>
+    one.read.record.phase === 'abandoned' ||
+    others.some((first) => isReserveOf(one, first) && first.read.record.phase === 'tallied')
+  const rivals = others.filter((one) => groupKey(one) !== groupKey(own.exchange) && !isUnused(one))
+  const uuids = rivals.map(({ read }) => read.record.draft.uuid)
+  const noted = signer === undefined ? [] : await notedHolders(signer, rivals, list)
+  const twice = twiceText([own, ...given.filter(({ uuid }) => uuids.includes(uuid)), ...noted])
+  if (twice !== undefined && !despiteExchange)
+    throw new OfficeError(
+      'people-differ',
+      `${twice}. Do not sign; call the registrar who made the rolls. If you are replacing the rolls of all exchanges, add --despite-exchange`,
+    )
+  if (twice !== undefined) desk.warn(`${twice}.`)
+  const known = new Set([...given, ...noted.filter(({ isWhole }) => isWhole)].map(({ uuid }) => uuid))
+  const unknown = uuids.filter((uuid) => !known.has(uuid))
+  if (unknown.length > 0)
+    desk.warn(
+      `NOT COMPARED: whether these people have second tickets in ${unknown.length} other exchanges of the election: ${quotedNames(unknown)}. To compare all at once, wait until their rolls are published, and give the registers of all exchanges after --register.`,
+    )
+}
+
+/** Names the people who have tickets in two groups; undefined if there are none. */
+function twiceText(all: readonly Holders[]): string | undefined {
+  const first = new Map<string, Holders>()
+  const names = new Set<string>()
+  const uuids = new Set<string>()
+  for (const holders of all)
+    for (const voter of holders.people) {
+      const key = personKey(voter)
+      const earlier = first.get(key) ?? holders
+      first.set(key, earlier)
+      if (groupKey(earlier.exchange) === groupKey(holders.exchange)) continue
+      names.add(labelOf(voter))
+      uuids.add(earlier.uuid).add(holders.uuid)
+    }
+  if (names.size === 0) return undefined
+  return `${names.size} people have tickets in more than one of the exchanges ${quotedNames([...uuids])}, so they could vote twice: ${quotedNames([...names])}`
+}

@@ -69,13 +69,18 @@ async function openStore(database: Database, { trust }: ClientOptions): ReturnTy
 /** Creates what the questions of a client need, on a transport that its caller starts and stops. */
 export function createReader(options: ClientOptions, dependencies: ClientDependencies): VotingReader {
   const { trust, canDial, rotates } = options
-  const { transport, shelf = memoryShelf(), onWarning } = dependencies
+  const { transport, shelf = memoryShelf(), onWarning, now, setTimer } = dependencies
   const more = async (): Promise<readonly string[]> => {
     const genesis = await readGenesis(reader).catch(() => undefined)
     const addresses = genesis?.next.validators.flatMap((validator) => validator.addresses) ?? []
     return addresses.filter((address) => canDial?.(address))
   }
-  const peers = createPeers(options.peers, transport, onWarning, { rotates, more: canDial && more })
+  const peers = createPeers(options.peers, transport, onWarning, {
+    rotates,
+    more: canDial && more,
+    now,
+    setTimer,
+  })
   const reader: VotingReader = {
     trust,
     peers,

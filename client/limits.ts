@@ -2,6 +2,17 @@
 
 /** Peers that a read asks at once: the smallest number with which one peer can contradict a liar. */
 export const READ_PEERS = 2
+/** How long a peer is waited for beyond twice the time that another one needed: a small part of a ceremony's step. */
+export const GRACE_MS = 2000
+/** The same for a peer that was late a short while ago. */
+export const SHORT_GRACE_MS = 500
+/** How long a peer that was late comes after the others: several steps of a ceremony. */
+export const LATE_FOR_MS = 60_000
+/** How long a request may go on after its question has ended: the time that a peer has for a submission. */
+export const LINGER_MS = 60_000
+/** How long any answer may take: a fixed time, plus the time that its bytes need on a shared telephone line. */
+export const ANSWER_PATIENCE_MS = 90_000
+export const SLOWEST_BYTES_PER_MS = 1
 /** By how many fewer requests a client sends at once than a peer answers, because one that has ended here may still be ending there. */
 export const ENDING_REQUESTS = 2
 /** Peers that get a submission: more than the faulty ones of 22 validators, but limited however long the list is. */
@@ -64,6 +75,16 @@ export const RECOUNT_BATCH = 256
 /** How long the transfer of an archive to be recounted may take: a fixed time, plus the time that a slow line needs for its bytes. */
 export const RECOUNT_PATIENCE_MS = 120_000
 export const RECOUNT_BYTES_PER_MS = 64
+/** An export leaves a peer that is slower than this. If two are, the line is taken to be slow. */
+export const EXPORT_BYTES_PER_MS = 16
+/** Upper bounds for the parts of an archive: the election or its trustees, a line of the roll, a ciphertext with its
+ * proofs, and an event with its short files and their tar headers. */
+export const ARCHIVE_PART_BYTES: Readonly<Record<'setup' | 'voter' | 'choice' | 'event', number>> = {
+  setup: 5 * 1024 * 1024,
+  voter: 128,
+  choice: 1024,
+  event: 4096,
+}
 
 /** How long a page waits for the kernel for secrets, which has 5 kB, before it computes without. */
 export const SECRETS_WAIT_MS = 1000

@@ -3,6 +3,7 @@ import type { Random } from '../crypto/index.ts'
 import type { Transport } from '../network/index.ts'
 import type { LightStore } from './light/store.ts'
 import type { Overlap } from './light/verify.ts'
+import type { SetTimer } from './race.ts'
 import type { Trust } from './types.ts'
 import type { BallotShelf } from './voting/kept.ts'
 
@@ -30,6 +31,8 @@ export interface ClientDependencies {
   /** Monotonic time in milliseconds, used only for deadlines. Default: the system's. */
   readonly now?: (() => number) | undefined
   readonly sleep?: ((ms: number) => Promise<void>) | undefined
+  /** Sets the timers that end the wait for a slow peer. Default: the system's. */
+  readonly setTimer?: SetTimer | undefined
   /** Milliseconds since 1970, used to refuse heads from the future. Without it, nothing depends on the time of day. */
   readonly wallClock?: (() => number) | undefined
   /** Stores trusted heads. Default: in memory, starting from the genesis. */

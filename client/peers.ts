@@ -2,13 +2,24 @@
  * The peers of a client. The client dials them when it needs them, asks several at once, and never again asks a peer that has lied.
  *
  * Two addresses of the same peer count as one peer, because "two peers said so" must mean two. A peer that does not answer comes after the others in
- * the next question.
+ * the next question, and for a while if it has kept the client waiting.
  */
-import type { Refusal, Result } from '../base/index.ts'
-import { type PeerName, PROTOCOL_LIMITS, type Protocol, type Transport } from '../network/index.ts'
+import { type PeerName, PROTOCOL_LIMITS, type Transport } from '../network/index.ts'
 import type { ClientError } from './error.ts'
 import { fewAtOnce } from './few-at-once.ts'
-import { ADDRESSES_MAX, ENDING_REQUESTS } from './limits.ts'
+import { ADDRESSES_MAX, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from './limits.ts'
+import { race, type SetTimer, systemTimer } from './race.ts'
+import {
+  collect,
+  either,
+  LATE,
+  type LongQuestion,
+  type Question,
+  readLong,
+  type ShortQuestion,
+} from './request.ts'
+
+export type { LongQuestion, Question }
 
 /** A peer, and why its answer was not accepted. */
 export interface Fault {
@@ -31,42 +42,9 @@ export interface Answers<T> {
   readonly unknownVersion?: string
 }
 
-interface AnyQuestion<T> {
-  readonly protocol: Protocol
-  readonly request: Uint8Array
-  /** Called for each peer just before it is asked. */
-  readonly onAsk?: ((peer: PeerName) => void) | undefined
-  /** Called for each credible answer as it arrives, while other peers have not answered yet. */
-  readonly onAnswer?: ((peer: PeerName, value: T) => void) | undefined
-  /** Peers to ask after all others, only if they are still needed. */
-  readonly askedLast?: ReadonlySet<PeerName> | undefined
-  readonly signal?: AbortSignal | undefined
-}
-
-/** A request, and the check that makes an answer credible. A refusal means that the peer lies; if the check throws, the peer counts as silent. */
-export interface Question<T> extends AnyQuestion<T> {
-  readonly chunksMax: number
-  readonly bytesMax: number
-  /** Checks an answer. It may ask the same peer for the blocks between, if a head is far away. */
-  readonly check: (
-    chunks: readonly Uint8Array[],
-    peer: PeerName,
-  ) => Result<T, Refusal> | Promise<Result<T, Refusal>>
-  /** How long one peer's whole answer may take. Without it, only the protocol's limit for silence applies. */
-  readonly timeoutMs?: number | undefined
-}
-
-/** A request whose whole answer is kept in memory. */
-type ShortQuestion = Omit<Question<unknown>, 'check' | 'onAnswer'>
-
-/** A question whose answer is too long to keep in memory. It is checked while it arrives, and only the protocol's limits apply. */
-export interface LongQuestion<T> extends AnyQuestion<T> {
-  readonly read: (chunks: AsyncIterator<Uint8Array>, peer: PeerName) => Promise<Result<T, Refusal>>
-}
-
 /** The peers that a client talks to. */
 export interface Peers {
-  /** Asks `enough` peers at a time until there are `enough` credible answers or no peer is left. */
+  /** Asks `enough` peers at a time until there are `enough` credible answers or no peer is left that answers in time. */
   ask<T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>>
   /** Connects to this many peers, so that a later question to them does not wait for it. Returns at once and never fails. */
   greet(count: number): void
@@ -74,6 +52,8 @@ export interface Peers {
   leaveOut(peer: PeerName, detail: string): void
   /** Discards this peer's answer to the current question, because the peer did not send what is needed to verify it. */
   doubt(peer: PeerName, detail: string): void
+  /** Waits for a short answer of one peer on behalf of another. Rejects after the grace; the request goes on. */
+  promptly<T>(answer: Promise<T>): Promise<T>
 }
 
 interface Entry {
@@ -81,6 +61,8 @@ interface Entry {
   name?: PeerName
   /** Whether it did not answer the last question. It then comes after the others. */
   isSilent?: boolean
+  /** When it last kept the client waiting in vain. */
+  lateAt?: number
 }
 
 export interface PeersOptions {
@@ -88,6 +70,8 @@ export interface PeersOptions {
   readonly rotates?: boolean | undefined
   /** Finds further addresses. Called when all known peers are too few for a question: once, or with `rotates` once in each round. */
   readonly more?: (() => Promise<readonly string[]>) | undefined
+  readonly now?: (() => number) | undefined
+  readonly setTimer?: SetTimer | undefined
 }
 
 /** What came of asking one peer. `ahead`: its certified head has an unknown protocol version. `again`: it was asked before, at another address. */
@@ -101,7 +85,7 @@ export function createPeers(
   addresses: readonly string[],
   transport: Transport,
   warn: ((warning: string) => void) | undefined,
-  { rotates = false, more }: PeersOptions = {},
+  { rotates = false, more, now = () => performance.now(), setTimer = systemTimer }: PeersOptions = {},
 ): Peers {
   const entries: Entry[] = [...new Set(addresses)].slice(0, ADDRESSES_MAX).map((address) => ({ address }))
   const left = new Map<PeerName, string>()
@@ -110,6 +94,9 @@ export function createPeers(
   let turn = 0
   let hasLearned = false
   let isLearning = false
+  /** How long the first credible answer to the latest question took, which shows the speed of the line. */
+  let paceMs = 0
+  const wasLate = ({ lateAt }: Entry): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
 
   /** Returns the entries in the order of the next question. With `rotates`, each round forgets which peers did not answer. */
   const inOrder = (askedLast: ReadonlySet<PeerName> = new Set()): Entry[] => {
@@ -119,8 +106,8 @@ export function createPeers(
       if (!isLearning) hasLearned = false
     }
     const order = [...entries.slice(first), ...entries.slice(0, first)]
-    const lateness = ({ name, isSilent }: Entry): number =>
-      (isSilent ? 1 : 0) + (name !== undefined && askedLast.has(name) ? 2 : 0)
+    const lateness = (entry: Entry): number =>
+      (entry.isSilent ? 1 : 0) + (askedLast.has(entry.name ?? '') ? 2 : 0) + (wasLate(entry) ? 4 : 0)
     return order.sort((a, b) => lateness(a) - lateness(b))
   }
 
@@ -140,13 +127,14 @@ export function createPeers(
   const collected = (peer: PeerName, question: ShortQuestion): Promise<readonly Uint8Array[]> => {
     const { protocol, signal } = question
     const most = Math.max(1, PROTOCOL_LIMITS[protocol].streamsPerPeer - ENDING_REQUESTS)
-    return inTurn(`${peer} ${protocol}`, most, () => collect(transport, peer, question), signal)
+    return inTurn(`${peer} ${protocol}`, most, () => collect(transport, peer, question, now), signal)
   }
 
   const askOne = async <T>(
     entry: Entry,
     question: Question<T> | LongQuestion<T>,
     asked: Set<PeerName>,
+    onArrival: () => void,
   ): Promise<Outcome<T>> => {
     let peer = entry.name ?? entry.address
     try {
@@ -157,10 +145,11 @@ export function createPeers(
       asked.add(peer)
       doubted.delete(peer)
       question.onAsk?.(peer)
-      const checked =
-        'read' in question
-          ? await readLong(transport, peer, question)
-          : await question.check(await collected(peer, question), peer)
+      const chunks = 'read' in question ? [] : await collected(peer, question)
+      onArrival()
+      const checked = await ('read' in question
+        ? readLong(transport, peer, question)
+        : question.check(chunks, peer))
       if (checked.ok) {
         question.onAnswer?.(peer, checked.value)
         return { kind: 'answer', peer, value: checked.value }
@@ -195,91 +184,80 @@ export function createPeers(
   }
 
   const ask = async <T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>> => {
-    const answers: Answer<T>[] = []
-    const faults: Record<'lie' | 'silent', Fault[]> = { lie: [], silent: [] }
+    /** In the order of asking; undefined until the peer has answered. */
+    const outcomes = new Map<Entry, Outcome<T> | undefined>()
     const asked = new Set<PeerName>()
     const waiting = inOrder(question.askedLast)
-    /** The answers of peers that were not found at fault after they had answered. */
-    const credible = (): readonly Answer<T>[] =>
-      answers.filter(({ peer }) => !left.has(peer) && !doubted.has(peer))
-    const withdrawn = (found: ReadonlyMap<PeerName, string>): readonly Fault[] =>
-      answers.flatMap(({ peer }) => (found.has(peer) ? [{ peer, detail: found.get(peer)! }] : []))
-    while (credible().length < enough) {
-      if (waiting.length === 0) {
+    const { settles = (values) => values.length > 0 } = question
+    const found = (): Answers<T> => summary([...outcomes.values()], left, doubted)
+    let firstMs: number | undefined
+    const late = await race({
+      waiting,
+      setTimer,
+      isSerial: 'read' in question,
+      missing: () => (found().unknownVersion === undefined ? enough - found().answers.length : 0),
+      isSettled: () => settles(found().answers.map(({ value }) => value)),
+      graceMs: (entry) => (wasLate(entry) ? SHORT_GRACE_MS : GRACE_MS) + 2 * (firstMs ?? 0),
+      learn: async () => {
         const learned = await learn()
-        if (learned.length === 0) break
         entries.push(...learned)
-        waiting.push(...learned)
-      }
-      const batch = waiting.splice(0, enough - credible().length)
-      const outcomes = await Promise.all(batch.map((entry) => askOne(entry, question, asked)))
-      for (const [i, outcome] of outcomes.entries()) {
-        batch[i]!.isSilent = outcome.kind === 'silent'
-        if (outcome.kind === 'answer') answers.push({ peer: outcome.peer, value: outcome.value })
-        else if (outcome.kind === 'lie' || outcome.kind === 'silent') faults[outcome.kind].push(outcome.fault)
-        else if (outcome.kind === 'ahead')
-          return { answers: [], lies: [], silent: [], unknownVersion: outcome.fault.detail }
-      }
-      for (const entry of entries)
-        if (entry.name !== undefined && doubted.has(entry.name)) entry.isSilent = true
+        return waiting.push(...learned) > 0
+      },
+      run: async (entry, stop, onArrival) => {
+        const since = now()
+        outcomes.set(entry, undefined)
+        const signal = either(stop, question.signal)
+        const outcome = await askOne(entry, { ...question, signal }, asked, onArrival)
+        if (stop.aborted) return
+        outcomes.set(entry, outcome)
+        entry.isSilent = outcome.kind === 'silent'
+        if (entry.isSilent && now() - since > GRACE_MS) entry.lateAt = now()
+        if (outcome.kind !== 'answer' || firstMs !== undefined) return
+        firstMs = now() - since
+        if (!('read' in question)) paceMs = firstMs
+      },
+    })
+    for (const entry of late) {
+      entry.lateAt = now()
+      if (outcomes.get(entry) === undefined)
+        outcomes.set(entry, { kind: 'silent', fault: { peer: entry.name ?? entry.address, detail: LATE } })
     }
-    return {
-      answers: credible(),
-      lies: [...faults.lie, ...withdrawn(left)],
-      silent: [...faults.silent, ...withdrawn(doubted)],
-    }
+    for (const entry of entries) if (doubted.has(entry.name ?? '')) entry.isSilent = true
+    return found()
   }
+
+  const promptly = <T>(answer: Promise<T>): Promise<T> =>
+    new Promise((resolve, reject) => {
+      const timer = setTimer(GRACE_MS + 2 * paceMs, () => reject(new Error(LATE)))
+      answer.then(resolve, reject).finally(() => timer.cancel())
+    })
 
   const greet = (count: number): void => {
     for (const entry of entries.slice(0, count)) reach(entry).catch(() => undefined)
   }
 
-  return { ask, greet, leaveOut, doubt: (peer, detail) => void doubted.set(peer, detail) }
+  return { ask, greet, leaveOut, promptly, doubt: (peer, detail) => void doubted.set(peer, detail) }
 }
 
-/** Collects all chunks of an answer. Rejects if the peer does not answer, or at greater length than the question allows. */
-export async function collect(
-  transport: Transport,
-  peer: PeerName,
-  { protocol, request, chunksMax, bytesMax, signal, timeoutMs }: ShortQuestion,
-): Promise<readonly Uint8Array[]> {
-  const chunks: Uint8Array[] = []
-  let bytes = 0
-  for await (const chunk of transport.request(peer, protocol, request, within(timeoutMs, signal))) {
-    chunks.push(chunk)
-    bytes += chunk.length
-    if (chunks.length > chunksMax || bytes > bytesMax)
-      throw new Error(`sends a longer answer to ${protocol} than is allowed`)
+/** Sorts the outcomes so far. An answer does not count if its peer was found at fault afterwards. */
+function summary<T>(
+  outcomes: readonly (Outcome<T> | undefined)[],
+  left: ReadonlyMap<PeerName, string>,
+  doubted: ReadonlyMap<PeerName, string>,
+): Answers<T> {
+  const [answers, lies, silent]: [Answer<T>[], Fault[], Fault[]] = [[], [], []]
+  for (const outcome of outcomes) {
+    if (outcome?.kind === 'ahead')
+      return { answers: [], lies: [], silent: [], unknownVersion: outcome.fault.detail }
+    if (outcome?.kind === 'lie') lies.push(outcome.fault)
+    if (outcome?.kind === 'silent') silent.push(outcome.fault)
+    if (outcome?.kind !== 'answer') continue
+    const { peer, value } = outcome
+    if (left.has(peer)) lies.push({ peer, detail: left.get(peer)! })
+    else if (doubted.has(peer)) silent.push({ peer, detail: doubted.get(peer)! })
+    else answers.push({ peer, value })
   }
-  return chunks
-}
-
-async function readLong<T>(
-  transport: Transport,
-  peer: PeerName,
-  { protocol, request, signal, read }: LongQuestion<T>,
-): Promise<Result<T, Refusal>> {
-  const chunks = transport.request(peer, protocol, request, signal)[Symbol.asyncIterator]()
-  try {
-    return await read(chunks, peer)
-  } finally {
-    // Close the stream, because the rest of a refused answer is not needed.
-    await chunks.return?.()
-  }
-}
-
-/** Returns a signal that aborts with another one, or after a time. */
-export function within(timeoutMs: number | undefined, signal?: AbortSignal): AbortSignal | undefined {
-  if (timeoutMs === undefined) return signal
-  const timeout = AbortSignal.timeout(timeoutMs)
-  if (signal === undefined) return timeout
-  // `AbortSignal.any` is missing in Safari before 17.4 and Chrome before 116.
-  const either = new AbortController()
-  for (const one of [signal, timeout]) {
-    if (one.aborted) either.abort(one.reason)
-    one.addEventListener('abort', () => either.abort(one.reason), { once: true, signal: either.signal })
-  }
-  return either.signal
+  return { answers, lies, silent }
 }
 
 /** Why a question has no credible answer. */

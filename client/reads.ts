@@ -167,6 +167,7 @@ export async function readTransaction(reader: Reader, id: Uint8Array): Promise<T
     request: encodeIds([id]),
     chunksMax: 1,
     bytesMax: MAX_TRANSACTION_BYTES,
+    settles: (found) => found.some((transaction) => transaction !== undefined),
     check: ([chunk]) => {
       const transaction = chunk === undefined ? ok(undefined) : decodeTransaction(chunk)
       if (!transaction.ok || transaction.value === undefined) return transaction

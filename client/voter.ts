@@ -36,7 +36,8 @@ import { credentialOf, prepareBallot } from './voting/prepare.ts'
 import { verifyReceipt } from './voting/receipt.ts'
 
 /** What differs between Node.js and web pages. */
-export interface Platform extends Pick<ConnectDependencies, 'createTransport' | 'now' | 'sleep'> {
+export interface Platform
+  extends Pick<ConnectDependencies, 'createTransport' | 'now' | 'sleep' | 'setTimer'> {
   /** Opens the database of this name. */
   readonly openDatabase: (name: string) => Promise<Database>
   /** Whether this platform can dial an address. */

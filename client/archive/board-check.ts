@@ -44,6 +44,8 @@ export function createBoardCheck(certified: BoardHead): BoardCheck {
     if (!next.ok) return next
     const { type, payload } = next.value
     head = next.value.head
+    if (head.height > certified.height)
+      return refuse('other-board', `the archive goes on, but a quorum certified event ${certified.height}`)
     for (const hash of namedBy(type, payload, waiting))
       if (!waiting.delete(hash))
         return refuse('other-board', `the data ${hash} is missing before event ${head.height}`)

@@ -142,6 +142,11 @@ export class Count {
     this.#tally = addBallots(this.#tally, negative)
   }
 
+  /** The first invalid ballot or shuffle so far. Before the certified head, the peer may have invented it. */
+  get flaw(): string | undefined {
+    return this.#fault
+  }
+
   /** Describes what is wrong with the certified record of this board. Undefined if it is correct. */
   fault(): string | undefined {
     const { draft, mixing, tally, voted, votedWeight } = this.#record

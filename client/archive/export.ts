@@ -6,16 +6,24 @@
  */
 
 import { concatAll, ok } from '../../base/index.ts'
-import { arrivingParts, type BoardHead } from '../../election/index.ts'
+import type { BoardHead } from '../../election/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import { encodeUuid } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { ARCHIVE_BYTES_MAX, ARCHIVE_PATIENCE_MS, BUSY_WAIT_MS } from '../limits.ts'
+import {
+  ARCHIVE_BYTES_MAX,
+  ARCHIVE_PATIENCE_MS,
+  BUSY_WAIT_MS,
+  EXPORT_BYTES_PER_MS,
+  READ_PEERS,
+  SLOWEST_BYTES_PER_MS,
+} from '../limits.ts'
 import type { Answers, LongQuestion } from '../peers.ts'
 import { checkProof, credible, electionCheck, type Proved, type Reader, readElection } from '../reads.ts'
 import { isoTime } from '../time.ts'
 import { createBoardCheck } from './board-check.ts'
+import { pacedParts } from './pace.ts'
 
 /** The certified record to which an archive belongs, and where it was read. */
 export interface CertifiedExport extends ReadAt {
@@ -91,11 +99,23 @@ export async function exportArchiveTo(
   const { signal } = options
   signal?.throwIfAborted()
   signal?.addEventListener('abort', () => stop.abort(signal.reason), { once: true, signal: stop.signal })
-  const question = archiveQuestion(reader, uuid, board, sink, options, stop)
+  /** How many peers were left for being slow. After two, or all, the line is taken to be the reason. */
+  let slow = 0
+  let mayRetry = true
+  const speed: Speed = {
+    least: () => (slow < READ_PEERS ? EXPORT_BYTES_PER_MS : SLOWEST_BYTES_PER_MS),
+    onSlow: () => void slow++,
+  }
+  const question = archiveQuestion(reader, uuid, board, sink, { ...options, ...speed }, stop)
   const until = reader.now() + ARCHIVE_PATIENCE_MS
   for (;;) {
     const found = await reader.peers.ask(question, 1)
     stop.signal.throwIfAborted()
+    if (found.answers.length === 0 && slow > 0 && mayRetry) {
+      mayRetry = false
+      slow = READ_PEERS
+      continue
+    }
     if (found.answers.length > 0 || !says(found, BUSY) || reader.now() > until) {
       if (found.answers.length === 0 && says(found, OLDER))
         throw new PsephosError(
@@ -109,6 +129,12 @@ export async function exportArchiveTo(
     await reader.sleep(BUSY_WAIT_MS)
     stop.signal.throwIfAborted()
   }
+}
+
+interface Speed {
+  /** Bytes in a millisecond that the next peer must send. */
+  readonly least: () => number
+  readonly onSlow: () => void
 }
 
 /** How the refusal of a busy peer begins. */
@@ -126,7 +152,7 @@ function archiveQuestion(
   uuid: string,
   known: BoardHead,
   sink: ArchiveSink,
-  { onProgress }: ExportOptions,
+  { onProgress, least, onSlow }: ExportOptions & Speed,
   stop: AbortController,
 ): LongQuestion<Proved<Pick<CertifiedExport, 'record' | 'bytes'>>> {
   let isBegun = false
@@ -155,28 +181,18 @@ function archiveQuestion(
       isBegun = true
       const check = createBoardCheck(board)
       let bytes = 0
-      const pieces = passedOn(chunks, async (piece) => {
+      const pace = { record: value.record, bytesPerMs: least(), now: reader.now, onSlow }
+      const parts = pacedParts(chunks, pace, async (piece) => {
         await toSink(() => sink.write(piece))
         bytes += piece.length
         onProgress?.({ events: check.events(), of: board.height + 1, bytes })
       })
-      for await (const part of arrivingParts(pieces)) {
+      for await (const part of parts) {
         const taken = part.ok ? check.take(part.value) : part
         if (!taken.ok) return taken
       }
       const end = check.end()
       return end.ok ? ok({ head, value: { record: value.record, bytes } }) : end
     },
-  }
-}
-
-async function* passedOn(
-  pieces: AsyncIterator<Uint8Array>,
-  take: (piece: Uint8Array) => Promise<void>,
-): AsyncGenerator<Uint8Array> {
-  for (let next = await pieces.next(); next.done !== true; next = await pieces.next()) {
-    if (next.value.length === 0) continue
-    await take(next.value)
-    yield next.value
   }
 }

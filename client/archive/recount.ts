@@ -1,15 +1,19 @@
 /**
  * Checks a tally for a trustee without a validator. It reads the board's archive from one peer, verifies all ballots and shuffles, and adds the ballots up. The
  * board must end in the head that a quorum certified, so no peer can omit or add anything. If a peer is silent, slow, behind or lies, the next one is asked.
+ *
+ * A peer is left at its first invalid ballot or shuffle. Only if no peer has a valid board is its archive read to the
+ * end, to learn whether a quorum has certified it.
  */
 import { ok, type Refusal, type Result, reasonOf, refuse } from '../../base/index.ts'
-import { type AnyBallot, arrivingParts } from '../../election/index.ts'
+import type { AnyBallot } from '../../election/index.ts'
 import type { MixedRows } from '../../ledger/index.ts'
 import { encodeUuid, type PeerName, type Transport } from '../../network/index.ts'
 import type { Client } from '../client.ts'
-import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS, RECOUNT_PATIENCE_MS } from '../limits.ts'
+import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS } from '../limits.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { type CheckShuffle, Count, type CountVerifier } from './count.ts'
+import { pacedParts } from './pace.ts'
 
 export interface CheckOptions {
   readonly signal: AbortSignal
@@ -58,13 +62,23 @@ export function createRecount(
       ...connected.map((peer) => async () => peer),
     ]
     const verifier = source.startVerifier()
+    const suspects = new Set<PeerName>()
     try {
       for (const dial of dials) {
         try {
           const peer = await dial()
           if (asked.has(peer)) continue
           asked.add(peer)
-          return await recountFrom(peer, election, source, verifier, options)
+          const onFlaw = (flaw: string): void => {
+            if (suspects.has(peer)) return
+            suspects.add(peer)
+            dials.push(async () => {
+              asked.delete(peer)
+              return peer
+            })
+            throw new Error(flaw)
+          }
+          return await recountFrom(peer, election, source, verifier, { ...options, onFlaw })
         } catch (error) {
           if (options.signal.aborted) break
           faults.push(reasonOf(error))
@@ -82,17 +96,26 @@ async function recountFrom(
   election: ElectionWithCeremony,
   source: RecountSource,
   verifier: CountVerifier,
-  { signal, onProgress }: CheckOptions,
+  { signal, onProgress, onFlaw }: CheckOptions & { readonly onFlaw: (flaw: string) => void },
 ): Promise<TallyCheck> {
   const { transport, clock, networkId, checkShuffle } = source
   const count = new Count(election, { networkId, verifier, checkShuffle, clock, signal, onProgress })
   const answer = transport.request(peer, 'archive', encodeUuid(election.record.draft.uuid), signal)
+  const chunks = answer[Symbol.asyncIterator]()
+  const pace = { record: election.record, bytesPerMs: RECOUNT_BYTES_PER_MS, now: () => clock.monotonic() }
   let isWhole = false
-  for await (const part of arrivingParts(archiveChunks(answer, clock))) {
-    signal.throwIfAborted()
-    if (!part.ok) throw new Error(part.error.detail)
-    isWhole = await count.take(part.value)
-    if (isWhole) break
+  try {
+    // The first chunk proves the certified record, which is known.
+    await chunks.next()
+    for await (const part of pacedParts(chunks, pace)) {
+      signal.throwIfAborted()
+      if (!part.ok) throw new Error(part.error.detail)
+      isWhole = await count.take(part.value)
+      if (isWhole) break
+      if (count.flaw !== undefined) onFlaw(count.flaw)
+    }
+  } finally {
+    await chunks.return?.()
   }
   if (!isWhole) throw new Error('the archive ends before the certified head of the board')
   const { replaced } = count
@@ -110,21 +133,4 @@ async function recountFrom(
   }
   const fault = count.fault()
   return fault === undefined ? ok(count.rows) : refuse('wrong-tally', fault)
-}
-
-/** Throws if the peer sends too slowly; time spent here does not count. Skips the first chunk, which proves the certified record. */
-async function* archiveChunks(
-  chunks: AsyncIterable<Uint8Array>,
-  clock: RecountClock,
-): AsyncGenerator<Uint8Array> {
-  let allowed = RECOUNT_PATIENCE_MS
-  let since = clock.monotonic()
-  let isFirst = true
-  for await (const chunk of chunks) {
-    allowed += chunk.length / RECOUNT_BYTES_PER_MS - (clock.monotonic() - since)
-    if (allowed < 0) throw new Error('a peer sends the archive too slowly')
-    if (!isFirst) yield chunk
-    isFirst = false
-    since = clock.monotonic()
-  }
 }

@@ -13,16 +13,8 @@ import type { ReadAt } from '../api.ts'
 import type { ClientError } from '../error.ts'
 import { HEADS_REMEMBERED, LIGHT_PEERS_MAX, LIGHT_TIMEOUT_MS, READ_PEERS, STALE_AFTER_MS } from '../limits.ts'
 import type { ClientDependencies, ClientOptions } from '../options.ts'
-import {
-  type Answer,
-  type Answers,
-  collect,
-  createPeers,
-  type Peers,
-  type Question,
-  unanswered,
-  within,
-} from '../peers.ts'
+import { type Answer, type Answers, createPeers, type Peers, type Question, unanswered } from '../peers.ts'
+import { collect, within } from '../request.ts'
 import { type LightBlock, type LightHead, type SignedHead, type SignedHeader, signedHead } from './block.ts'
 import { type AskLight, climb, lightBlocksOf, lightQuestion, type Path } from './climb.ts'
 import { type Fork, type LightStore, memoryLightStore } from './store.ts'
@@ -77,7 +69,10 @@ export class LightClient {
   constructor(
     options: ClientOptions,
     dependencies: ClientDependencies,
-    peers: Peers = createPeers(options.peers, dependencies.transport, dependencies.onWarning, options),
+    peers: Peers = createPeers(options.peers, dependencies.transport, dependencies.onWarning, {
+      ...options,
+      ...dependencies,
+    }),
   ) {
     const { trust } = options
     this.#options = options

@@ -25,7 +25,7 @@ export type AskLight = (request: LightRequest) => Promise<readonly Uint8Array[]>
 export function lightQuestion(
   request: LightRequest,
   signal?: AbortSignal,
-): Omit<Question<unknown>, 'check' | 'onAnswer'> {
+): Omit<Question<unknown>, 'check' | 'onAnswer' | 'settles'> {
   return {
     protocol: 'light',
     request: encodeLightRequest(request),

@@ -33,7 +33,7 @@ interface Seen {
 /** Creates the comparison. `show` returns the verified header that a peer has at the height of a known one; it rejects if the peer is silent. */
 export function createWitnesses(
   store: LightStore,
-  peers: Pick<Peers, 'leaveOut' | 'doubt'>,
+  peers: Pick<Peers, 'leaveOut' | 'doubt' | 'promptly'>,
   show: (peer: PeerName, known: SignedHeader) => Promise<Result<SignedHeader, Refusal>>,
 ): Witnesses {
   /** The first head that was seen at each height. The lowest ones are dropped first. */
@@ -100,7 +100,7 @@ export function createWitnesses(
     if (other === undefined || other.head.header.height === height) return ok(undefined)
     if (other.head.header.height < height) return compare(other.head, peer)
     try {
-      const same = await compare(head, other.peer)
+      const same = await peers.promptly(compare(head, other.peer))
       if (!same.ok) peers.leaveOut(other.peer, same.error.detail)
     } catch {
       // Ask this peer again only after it has shown a new head, so that a silent peer delays the client only

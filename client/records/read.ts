@@ -161,6 +161,8 @@ async function readHeights(
 ): Promise<Page> {
   const question: Question<readonly number[]> = {
     protocol: 'acts',
+    // No proof says that a peer names all heights.
+    settles: () => false,
     request: encodeActsRequest(request),
     chunksMax: 1,
     bytesMax: ANSWER_BYTES_MAX,

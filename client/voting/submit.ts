@@ -37,6 +37,7 @@ export async function submit(
       bytesMax: ANSWER_BYTES_MAX,
       onAnswer,
       askedLast,
+      settles: (all) => all.length > 1 || all.some((outcomes) => outcomes.every(isTaken)),
       check: ([chunk]) => {
         const outcomes = oneChunk(chunk, decodeOutcomes)
         if (!outcomes.ok || outcomes.value.length === batch.length) return outcomes

@@ -85,6 +85,7 @@ export async function aSlowNetwork(
           dials: 'addresses in memory',
           now: () => clock.monotonic(),
           sleep: (ms) => sleepOn(clock, ms),
+          setTimer: clock.setTimer,
         },
       )
       const from = clock.monotonic()

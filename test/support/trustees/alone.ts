@@ -114,7 +114,7 @@ export async function startAloneOn(shown: Shown, name: string, options: AloneOpt
   const random = seededRandom(`${name}, start ${start}`)
   const client = createClient(
     { trust: { genesis, networkId }, peers, rotates: true, overlap: 'quorum' },
-    { transport, random, now: () => clock.now(), sleep: (ms) => sleep(clock, ms) },
+    { transport, random, now: () => clock.now(), sleep: (ms) => sleep(clock, ms), setTimer: clock.setTimer },
   )
   const startVerifier = () => createInlineVerifier({ clock })
   const mixer = createInlineMixer(`${name}, start ${start}`)

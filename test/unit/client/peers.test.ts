@@ -213,9 +213,12 @@ describe("a client's peers", () => {
         yield new Uint8Array(1)
       },
     }
-    const { signal } = new AbortController()
+    const signal = AbortSignal.abort('given up')
     await createPeers(['a'], listening, () => {}).ask({ ...question, signal }, 1)
-    assert.deepEqual(signals, [signal, signal])
+    assert.deepEqual(
+      signals.map((one) => one?.reason),
+      ['given up', 'given up'],
+    )
   })
 
   it('asks a hundred questions at once, although a peer answers only some at a time and refuses the others', async () => {

@@ -1,0 +1,63 @@
+/**
+ * Limits how much one peer may send as an archive, and how slowly. Only the end of an archive proves its beginning, so
+ * the limits follow from the certified record.
+ */
+import { arrivingParts } from '../../election/index.ts'
+import type { ElectionRecord } from '../../ledger/index.ts'
+import { ARCHIVE_PART_BYTES, RECOUNT_PATIENCE_MS } from '../limits.ts'
+
+interface Pace {
+  readonly record: ElectionRecord
+  readonly bytesPerMs: number
+  /** Monotonic time in milliseconds. */
+  readonly now: () => number
+  readonly onSlow?: () => void
+}
+
+/** Returns upper bounds for the largest file and for the whole of the archive that ends in this record's board. */
+function archiveBounds(record: ElectionRecord): { readonly file: number; readonly whole: number } {
+  const { draft, roll, board, ballots, paper, mixing } = record
+  const { setup, voter, choice, event } = ARCHIVE_PART_BYTES
+  const voters = roll?.voters ?? 0
+  const choices = draft.questions.reduce((sum, { answers }) => sum + answers.length + 2, 0)
+  const mixed = mixing === undefined ? 0 : Math.min(voters, ballots) * draft.questions.length * choice
+  const events = (board?.height ?? 0) + 1
+  const otherEvents = Math.max(0, events - ballots + (paper?.leftOut ?? 0))
+  return {
+    file: setup + Math.max(voters * voter, mixed),
+    whole: 2 * setup + voters * voter + events * (event + choices * choice) + otherEvents * mixed,
+  }
+}
+
+/** Reads the parts of an archive. Throws if the peer sends too much or too slowly; the caller's time does not count. */
+export async function* pacedParts(
+  pieces: AsyncIterator<Uint8Array>,
+  { record, bytesPerMs, now, onSlow }: Pace,
+  onPiece?: (piece: Uint8Array) => Promise<void>,
+): ReturnType<typeof arrivingParts> {
+  const bounds = archiveBounds(record)
+  let ofFile = 0
+  async function* paced(): AsyncGenerator<Uint8Array> {
+    for (let [bytes, waited] = [0, 0]; ; ) {
+      const since = now()
+      const { done, value } = await pieces.next()
+      if (done === true) return
+      waited += now() - since
+      bytes += value.length
+      ofFile += value.length
+      if (waited > RECOUNT_PATIENCE_MS + bytes / bytesPerMs) {
+        onSlow?.()
+        throw new Error('a peer sends the archive too slowly')
+      }
+      if (value.length === 0) continue
+      await onPiece?.(value)
+      yield value
+      if (ofFile > bounds.file || bytes > bounds.whole)
+        throw new Error('a peer sends a larger archive than the certified record allows')
+    }
+  }
+  for await (const part of arrivingParts(paced())) {
+    ofFile = 0
+    yield part
+  }
+}

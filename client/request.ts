@@ -1,0 +1,92 @@
+/** A question, and the request that puts it to one peer. */
+import type { Refusal, Result } from '../base/index.ts'
+import type { PeerName, Protocol, Transport } from '../network/index.ts'
+import { ANSWER_PATIENCE_MS, SLOWEST_BYTES_PER_MS } from './limits.ts'
+
+interface AnyQuestion<T> {
+  readonly protocol: Protocol
+  readonly request: Uint8Array
+  /** Called for each peer just before it is asked. */
+  readonly onAsk?: ((peer: PeerName) => void) | undefined
+  /** Called for each credible answer as it arrives, while other peers have not answered yet. */
+  readonly onAnswer?: ((peer: PeerName, value: T) => void) | undefined
+  /** Whether the caller can do with these answers if other peers are late. Default: with any one. */
+  readonly settles?: ((values: readonly T[]) => boolean) | undefined
+  /** Peers to ask after all others, only if they are still needed. */
+  readonly askedLast?: ReadonlySet<PeerName> | undefined
+  readonly signal?: AbortSignal | undefined
+}
+
+/** A request, and the check that makes an answer credible. A refusal means that the peer lies; if the check throws, the peer counts as silent. */
+export interface Question<T> extends AnyQuestion<T> {
+  readonly chunksMax: number
+  readonly bytesMax: number
+  /** Checks an answer. It may ask the same peer for the blocks between, if a head is far away. */
+  readonly check: (
+    chunks: readonly Uint8Array[],
+    peer: PeerName,
+  ) => Result<T, Refusal> | Promise<Result<T, Refusal>>
+  /** How long one peer's whole answer may take. Without it, the limit grows with the bytes that arrive. */
+  readonly timeoutMs?: number | undefined
+}
+
+/** A request whose whole answer is kept in memory. */
+export type ShortQuestion = Omit<Question<unknown>, 'check' | 'onAnswer' | 'settles'>
+
+/** A question whose answer is too long to keep in memory. It is checked while it arrives, and `read` limits its time. */
+export interface LongQuestion<T> extends AnyQuestion<T> {
+  readonly read: (chunks: AsyncIterator<Uint8Array>, peer: PeerName) => Promise<Result<T, Refusal>>
+}
+
+/** Collects all chunks of an answer. Rejects if the peer does not answer, too slowly, or at too great a length. */
+export async function collect(
+  transport: Transport,
+  peer: PeerName,
+  { protocol, request, chunksMax, bytesMax, signal, timeoutMs }: ShortQuestion,
+  now: () => number = () => performance.now(),
+): Promise<readonly Uint8Array[]> {
+  const chunks: Uint8Array[] = []
+  const since = now()
+  let bytes = 0
+  for await (const chunk of transport.request(peer, protocol, request, within(timeoutMs, signal))) {
+    chunks.push(chunk)
+    bytes += chunk.length
+    if (chunks.length > chunksMax || bytes > bytesMax)
+      throw new Error(`sends a longer answer to ${protocol} than is allowed`)
+    // Between two chunks, the protocol's limit for silence applies.
+    if (now() - since > ANSWER_PATIENCE_MS + bytes / SLOWEST_BYTES_PER_MS) throw new Error(LATE)
+  }
+  return chunks
+}
+
+export const LATE = 'answers too slowly'
+
+export async function readLong<T>(
+  transport: Transport,
+  peer: PeerName,
+  { protocol, request, signal, read }: LongQuestion<T>,
+): Promise<Result<T, Refusal>> {
+  const chunks = transport.request(peer, protocol, request, signal)[Symbol.asyncIterator]()
+  try {
+    return await read(chunks, peer)
+  } finally {
+    // Close the stream, because the rest of a refused answer is not needed.
+    await chunks.return?.()
+  }
+}
+
+/** Returns a signal that aborts with another one, or after a time. */
+export function within(timeoutMs: number | undefined, signal?: AbortSignal): AbortSignal | undefined {
+  return timeoutMs === undefined ? signal : either(AbortSignal.timeout(timeoutMs), signal)
+}
+
+/** `AbortSignal.any`, which is missing in Safari before 17.4 and Chrome before 116. */
+export function either(first: AbortSignal, second: AbortSignal | undefined): AbortSignal {
+  if (second === undefined) return first
+  const both = new AbortController()
+  for (const one of [second, first]) {
+    if (one.aborted) both.abort(one.reason)
+    one.addEventListener('abort', () => both.abort(one.reason), { once: true, signal: both.signal })
+  }
+  return both.signal
+}

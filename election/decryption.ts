@@ -33,10 +33,11 @@ export type DecryptionRefusal = Refusal<
 
 const table = <T>(element: Shape<T>): Shape<readonly (readonly T[])[]> =>
   arrayShape(arrayShape(element, MAX_CHOICES), MAX_QUESTIONS)
-const decryptionShape: Shape<PartialDecryption> = objectShape({
-  factors: named('decryption_factors', table(encodedPointShape)),
-  proofs: named('decryption_proofs', table(proofShape)),
-})
+const decryptionShape = (): Shape<PartialDecryption> =>
+  objectShape({
+    factors: named('decryption_factors', table(encodedPointShape)),
+    proofs: named('decryption_proofs', table(proofShape)),
+  })
 
 /** Decrypts the whole tally with a trustee's key. `privateKey` is in 1..q-1; for a threshold member it is the share S_j. */
 export function createPartialDecryption(
@@ -136,12 +137,12 @@ export function* decryptionProblems(
 }
 
 export function partialDecryptionJson(decryption: PartialDecryption): string {
-  return decryptionShape.write(decryption)
+  return decryptionShape().write(decryption)
 }
 
 /** Parses a partial decryption from canonical JSON. Does not check points and proofs. */
 export function parsePartialDecryption(
   json: string,
 ): Result<PartialDecryption, Refusal<'decryption-malformed'>> {
-  return decodeJson(decryptionShape, json, MAX_DECRYPTION_JSON, 'decryption-malformed')
+  return decodeJson(decryptionShape(), json, MAX_DECRYPTION_JSON, 'decryption-malformed')
 }

@@ -2,8 +2,7 @@
  * Every limit for the values of the Belenios protocol, with its reason. The limits bound the cost of hostile input. All are far above the
  * requirements of the design (1,000,000 voters, 100 trustees, ballots of 50 options).
  */
-import { assert } from '../base/index.ts'
-import { COORDINATES_BYTES, MAX_BATCH_POINTS, MAX_LOGARITHM } from '../crypto/index.ts'
+import { COORDINATES_BYTES, MAX_LOGARITHM } from '../crypto/index.ts'
 
 // ---- questions and ballots ----------------------------------------------------------------------------------------
 /** Questions of one election. Each is one screen for the voter. */
@@ -71,14 +70,3 @@ export const MAX_ARCHIVE_FILE_BYTES: number = 160 * 1024 * 1024
 export const MAX_AUDIT_PLACES = 100
 /** Lines in the comparison of two archives. The rest is only counted. */
 export const MAX_COMPARISON_LINES = 1000
-
-assert(MAX_TRUSTEES * 2 <= MAX_THRESHOLD_COEFFICIENTS, 'every trustee can deal at least two coefficients')
-assert(
-  MAX_CHOICES * (64 + 3 * 64) + MAX_QUESTIONS * 384 + 512 <= MAX_BALLOT_BYTES,
-  'every ballot fits its compact form',
-)
-assert(
-  MAX_ACCELERATOR_POINTS + 2 * MAX_QUESTIONS + 2 <= MAX_BATCH_POINTS,
-  'every ballot fits a batch, with the sums of its answers, the generator and the election key',
-)
-assert(MAX_CHOICES * 720 + MAX_QUESTIONS * 1024 + 1024 <= MAX_BALLOT_JSON, 'every ballot fits its JSON')

@@ -17,9 +17,10 @@ export interface OwnedDecryption {
   readonly decryption: PartialDecryption
 }
 
-const resultShape: Shape<{ readonly result: Counts }> = objectShape({
-  result: arrayShape(arrayShape(naturalShape(MAX_TOTAL_WEIGHT), MAX_CHOICES), MAX_QUESTIONS),
-})
+const resultShape = (): Shape<{ readonly result: Counts }> =>
+  objectShape({
+    result: arrayShape(arrayShape(naturalShape(MAX_TOTAL_WEIGHT), MAX_CHOICES), MAX_QUESTIONS),
+  })
 
 export function canCombine(trustees: readonly TrusteeKind[], owners: ReadonlySet<number>): boolean {
   return missingDecryptions(trustees, owners).length === 0
@@ -143,10 +144,10 @@ export function addCounts(some: Counts, more: Counts): Counts {
 }
 
 export function resultJson(counts: Counts): string {
-  return resultShape.write({ result: counts })
+  return resultShape().write({ result: counts })
 }
 
 export function parseResult(json: string): Result<Counts, Refusal<'result-malformed'>> {
-  const result = decodeJson(resultShape, json, MAX_CHOICES * 32, 'result-malformed')
+  const result = decodeJson(resultShape(), json, MAX_CHOICES * 32, 'result-malformed')
   return result.ok ? ok(result.value.result) : result
 }

@@ -29,16 +29,15 @@ export interface SizedTally {
 
 const NEUTRAL: Ciphertext = { alpha: IDENTITY, beta: IDENTITY }
 
-const ciphertextShape: Shape<Ciphertext> = objectShape({ alpha: pointShape, beta: pointShape })
-const tallyShape: Shape<readonly (readonly Ciphertext[])[]> = arrayShape(
-  arrayShape(ciphertextShape, MAX_CHOICES),
-  MAX_QUESTIONS,
-)
-const sizedTallyShape: Shape<SizedTally> = objectShape({
-  num_tallied: integerShape(0, MAX_ARCHIVE_FILES),
-  total_weight: naturalShape(MAX_TOTAL_WEIGHT),
-  encrypted_tally: hashShape,
-})
+const ciphertextShape = (): Shape<Ciphertext> => objectShape({ alpha: pointShape, beta: pointShape })
+const tallyShape = (): Shape<readonly (readonly Ciphertext[])[]> =>
+  arrayShape(arrayShape(ciphertextShape(), MAX_CHOICES), MAX_QUESTIONS)
+const sizedTallyShape = (): Shape<SizedTally> =>
+  objectShape({
+    num_tallied: integerShape(0, MAX_ARCHIVE_FILES),
+    total_weight: naturalShape(MAX_TOTAL_WEIGHT),
+    encrypted_tally: hashShape,
+  })
 
 export function emptyTally(questions: readonly AnyQuestion[]): EncryptedTally {
   return {
@@ -110,12 +109,12 @@ export function differingCiphertexts(
 }
 
 export function tallyJson(tally: EncryptedTally): string {
-  return tallyShape.write(tally.ciphertexts)
+  return tallyShape().write(tally.ciphertexts)
 }
 
 /** Parses a tally from canonical JSON and checks its points. Does not compare its shape with any questions. */
 export function parseTally(json: string): Result<EncryptedTally, Refusal<'tally-malformed'>> {
-  const ciphertexts = decodeJson(tallyShape, json, MAX_TALLY_JSON, 'tally-malformed')
+  const ciphertexts = decodeJson(tallyShape(), json, MAX_TALLY_JSON, 'tally-malformed')
   return ciphertexts.ok ? ok({ ciphertexts: ciphertexts.value }) : ciphertexts
 }
 
@@ -143,7 +142,7 @@ export function decodeTally(
 
 /** Writes the payload of the EncryptedTally event. `tallyHash` is the SHA-256 of `tallyJson`. */
 export function sizedTallyJson(numTallied: number, totalWeight: bigint, tallyHash: Uint8Array): string {
-  return sizedTallyShape.write({
+  return sizedTallyShape().write({
     num_tallied: numTallied,
     total_weight: totalWeight,
     encrypted_tally: tallyHash,
@@ -151,5 +150,5 @@ export function sizedTallyJson(numTallied: number, totalWeight: bigint, tallyHas
 }
 
 export function parseSizedTally(json: string): Result<SizedTally, Refusal<'json-malformed'>> {
-  return decodeJson(sizedTallyShape, json, 4096)
+  return decodeJson(sizedTallyShape(), json, 4096)
 }

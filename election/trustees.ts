@@ -40,34 +40,37 @@ import type { ThresholdParameters, TrusteeKind, TrusteePublicKey } from './types
 
 const FORM = compactForm("trustee's key", 'key-malformed', { publicKey: 'point', proof: 'proof' })
 
-const keyFields = { proof: named('pok', proofShape), publicKey: named('public_key', pointShape) }
-const nameField = { name: optional(textShape(MAX_TEXT_LENGTH)) }
-const singleKeyShape: Shape<TrusteePublicKey> = objectShape({ ...keyFields, ...nameField })
-const memberKeyShape: Shape<TrusteePublicKey> = objectShape({
-  ...keyFields,
-  signature: optional(proofShape),
-  ...nameField,
-})
-const signedMessagesShape = arrayShape(signedMessageShape, MAX_TRUSTEES, 1)
-const parametersShape: Shape<ThresholdParameters> = objectShape({
-  threshold: integerShape(1, MAX_TRUSTEES),
-  certificates: named('certs', signedMessagesShape),
-  coefficients: named('coefexps', signedMessagesShape),
-  signatures: optional(arrayShape(proofShape, MAX_TRUSTEES, 1)),
-  verificationKeys: named('verification_keys', arrayShape(memberKeyShape, MAX_TRUSTEES, 1)),
-})
-const trusteesShape: Shape<readonly TrusteeKind[]> = arrayShape(
-  mappedShape(
-    taggedShape({ Single: singleKeyShape, Pedersen: parametersShape }),
-    'a trustee',
-    (item): TrusteeKind =>
-      item[0] === 'Single' ? { kind: 'single', key: item[1] } : { kind: 'pedersen', parameters: item[1] },
-    (item) =>
-      item.kind === 'single' ? (['Single', item.key] as const) : (['Pedersen', item.parameters] as const),
-  ),
-  MAX_TRUSTEES,
-  1,
-)
+const keyFields = () => ({ proof: named('pok', proofShape), publicKey: named('public_key', pointShape) })
+const nameField = () => ({ name: optional(textShape(MAX_TEXT_LENGTH)) })
+const singleKeyShape = (): Shape<TrusteePublicKey> => objectShape({ ...keyFields(), ...nameField() })
+const memberKeyShape = (): Shape<TrusteePublicKey> =>
+  objectShape({
+    ...keyFields(),
+    signature: optional(proofShape),
+    ...nameField(),
+  })
+const signedMessagesShape = () => arrayShape(signedMessageShape, MAX_TRUSTEES, 1)
+const parametersShape = (): Shape<ThresholdParameters> =>
+  objectShape({
+    threshold: integerShape(1, MAX_TRUSTEES),
+    certificates: named('certs', signedMessagesShape()),
+    coefficients: named('coefexps', signedMessagesShape()),
+    signatures: optional(arrayShape(proofShape, MAX_TRUSTEES, 1)),
+    verificationKeys: named('verification_keys', arrayShape(memberKeyShape(), MAX_TRUSTEES, 1)),
+  })
+const trusteesShape = (): Shape<readonly TrusteeKind[]> =>
+  arrayShape(
+    mappedShape(
+      taggedShape({ Single: singleKeyShape(), Pedersen: parametersShape() }),
+      'a trustee',
+      (item): TrusteeKind =>
+        item[0] === 'Single' ? { kind: 'single', key: item[1] } : { kind: 'pedersen', parameters: item[1] },
+      (item) =>
+        item.kind === 'single' ? (['Single', item.key] as const) : (['Pedersen', item.parameters] as const),
+    ),
+    MAX_TRUSTEES,
+    1,
+  )
 
 /** Creates a trustee's public key with its proof of knowledge. `privateKey` is in 1..q-1. */
 export function createTrusteeKey(privateKey: bigint, random: Random): TrusteePublicKey {
@@ -98,12 +101,12 @@ export function decodeTrusteeKey(
 }
 
 export function trusteesJson(trustees: readonly TrusteeKind[]): string {
-  return trusteesShape.write(trustees)
+  return trusteesShape().write(trustees)
 }
 
 /** Parses trustees from canonical JSON. Checks points; does not verify proofs. */
 export function parseTrustees(json: string): Result<readonly TrusteeKind[], Refusal<'trustees-malformed'>> {
-  return decodeJson(trusteesShape, json, MAX_TRUSTEES_JSON, 'trustees-malformed')
+  return decodeJson(trusteesShape(), json, MAX_TRUSTEES_JSON, 'trustees-malformed')
 }
 
 export function verifyTrustees(trustees: readonly TrusteeKind[]): Result<void, Refusal<'trustees-invalid'>> {

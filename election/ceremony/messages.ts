@@ -41,13 +41,14 @@ export const signedMessageShape: Shape<SignedMessage> = objectShape({
   signature: proofShape,
 })
 
-const certificatesShape: Shape<{
+const certificatesShape = (): Shape<{
   readonly certs: readonly SignedMessage[]
   readonly coefexps: readonly Point[]
-}> = objectShape({
-  certs: arrayShape(signedMessageShape, MAX_TRUSTEES),
-  coefexps: arrayShape(pointShape, MAX_TRUSTEES),
-})
+}> =>
+  objectShape({
+    certs: arrayShape(signedMessageShape, MAX_TRUSTEES),
+    coefexps: arrayShape(pointShape, MAX_TRUSTEES),
+  })
 
 /** The text that a member signs as its certificate: its keys with their context. `index` counts from 1. */
 export function certificateText(
@@ -81,7 +82,7 @@ export function certificatesText(
   certificates: readonly SignedMessage[],
   coefficients: readonly Point[],
 ): string {
-  return `certs_sig|${certificatesShape.write({ certs: certificates, coefexps: coefficients })}`
+  return `certs_sig|${certificatesShape().write({ certs: certificates, coefexps: coefficients })}`
 }
 
 export interface CeremonyMember {

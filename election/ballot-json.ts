@@ -131,7 +131,7 @@ export function parseBallot(
     : refuse('question-type-unsupported', `an answer of type ${type}; only homomorphic ones are supported`)
 }
 
-const BEFORE_CREDENTIAL = utf8('","credential":"')
+const BEFORE_CREDENTIAL = /* @__PURE__ */ utf8('","credential":"')
 const CREDENTIAL_DIGITS = 2 * POINT_BYTES
 /** The credential begins within this many bytes, after a short text of at most six bytes a character, a hash, and their field names. */
 const CREDENTIAL_WITHIN = 6 * MAX_UUID_LENGTH + 256

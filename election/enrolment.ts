@@ -53,7 +53,7 @@ export function verifyEnrolment(
     : refuse('enrolment-proof', 'the proof does not fit this credential, name and election')
 }
 
-const NEUTRAL = encodePoint(IDENTITY)
+const NEUTRAL = /* @__PURE__ */ encodePoint(IDENTITY)
 
 /** Unambiguous, because only the name may contain any character, and only the commitment, whose length is fixed, follows it. */
 function enrolmentText(uuid: string, name: string, credential: Uint8Array): (commitment: string) => string {

@@ -13,7 +13,7 @@ import { type FlatRoll, PIECE_VOTERS, type RollRefusal, rollPieces } from './rol
 import { sourceOf } from './tar.ts'
 import type { RollEntry } from './types.ts'
 
-const NEUTRAL = encodePoint(IDENTITY)
+const NEUTRAL = /* @__PURE__ */ encodePoint(IDENTITY)
 
 /** The sorted list. With `weighted`, every line has a weight; otherwise none has, and all weights must be 1. */
 export function publicCredentialsJson(entries: readonly RollEntry[], weighted: boolean): string {

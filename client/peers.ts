@@ -10,12 +10,12 @@ import { fewAtOnce } from './few-at-once.ts'
 import { ADDRESSES_MAX, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from './limits.ts'
 import { race, type SetTimer, systemTimer } from './race.ts'
 import {
+  askLong,
   collect,
   either,
   LATE,
   type LongQuestion,
   type Question,
-  readLong,
   type ShortQuestion,
 } from './request.ts'
 
@@ -148,7 +148,7 @@ export function createPeers(
       const chunks = 'read' in question ? [] : await collected(peer, question)
       onArrival()
       const checked = await ('read' in question
-        ? readLong(transport, peer, question)
+        ? askLong(transport, peer, question)
         : question.check(chunks, peer))
       if (checked.ok) {
         question.onAnswer?.(peer, checked.value)

@@ -61,7 +61,7 @@ export async function collect(
 
 export const LATE = 'answers too slowly'
 
-export async function readLong<T>(
+export async function askLong<T>(
   transport: Transport,
   peer: PeerName,
   { protocol, request, signal, read }: LongQuestion<T>,

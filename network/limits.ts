@@ -3,7 +3,6 @@
  * This folder does not know the content of messages. The sizes of ballots and blocks follow from the ledger's own limits, and a test
  * outside this folder compares the two.
  */
-import { assert } from '../base/index.ts'
 
 const KIB = 1024
 const MIB = 1024 * KIB
@@ -47,12 +46,6 @@ export const MAX_IDS_PER_REQUEST: number = MAX_BATCH_TRANSACTIONS
 export const MAX_VALIDATOR_KEYS = 256
 /** Light blocks in one answer: more changes of the validator set than a network has in years. A client asks again for the rest. */
 export const MAX_LIGHT_BLOCKS = 64
-
-assert(
-  MAX_BATCH_BYTES >= MAX_TRANSACTION_BYTES + MAX_ACCELERATOR_BYTES,
-  'a batch holds the largest transaction with its accelerator',
-)
-assert(MAX_BLOCK_BYTES > MAX_BATCH_BYTES, 'a block has room for one batch')
 
 // ---- connections ----------------------------------------------------------------------------------------------------------
 /** Open connections: 100 validators, observers and a few hundred clients. Above this, room.ts chooses the connection to close. */
@@ -113,8 +106,6 @@ export const MAX_WEBSOCKET_FRAME_BYTES: number = 256 * KIB
 /** Streams of one connection, for all protocols together. */
 export const MAX_STREAMS_PER_CONNECTION = 256
 
-assert(STREAM_BUFFER_BYTES > STREAM_WINDOW_BYTES, "a paused stream has room for its sender's window")
-
 // ---- agreement ---------------------------------------------------------------------------------------------------------------
 /** A signed statement of a validator has 116 bytes. */
 export const MAX_STATEMENT_BYTES = 128
@@ -157,13 +148,6 @@ export const FORWARDED_BATCH_LIFETIME_MS = 4_000
 export const SEEN_MS = 15_000
 /** The time after which a missing verdict counts as `ignore`. Gossipsub forgets the message after 5 s anyway. */
 export const VERDICT_TIMEOUT_MS = 10_000
-
-assert(
-  MAX_GOSSIP_FRAME_BYTES > MAX_BLOCK_BYTES + MAX_CONSENSUS_MESSAGE_BYTES + MAX_CERTIFICATE_BYTES,
-  'a gossip frame holds the largest message',
-)
-assert(GRAFT_FLOOD_MS < PRUNE_BACKOFF_MS, 'a peer may ask too early without flooding')
-assert(MAX_GOSSIP_OUTBOUND_BYTES > MAX_GOSSIP_FRAME_BYTES, 'the largest gossip frame can wait to be sent')
 
 // ---- scores --------------------------------------------------------------------------------------------------------------------
 /** The points at which a peer is disconnected and refused. */

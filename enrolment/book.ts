@@ -1,10 +1,9 @@
 /**
- * The entries of a desk, in its database. A person has one entry: that of the latest log-in. Two entries out of one log-in cancel each other, and both are kept as
- * evidence.
+ * The entries of a desk, in its database. A person has one entry: that of the latest log-in. It says whether it has replaced another one.
  *
- * While a person logs in through another desk, that desk can get further log-ins for tickets of its own. They all come
- * before the person's device hands in. So a log-in through another desk replaces or cancels an entry only if it was made
- * after that entry had arrived here.
+ * While a person logs in at a desk, that desk can get further log-ins for tickets of its own, also through other desks.
+ * So a log-in replaces an entry only if it was made after that entry had arrived here. If the provider's clock is ahead,
+ * two entries out of one log-in can pass this rule. They cancel each other, and both are kept as evidence.
  *
  * A promise resolves when the entry is on the disk. Entries that arrive together are written together.
  */
@@ -25,6 +24,8 @@ export interface Kept {
   readonly at: number
   /** When the entry arrived at this desk, in seconds since 1970. Older entries do not say it. */
   readonly arrivedAt?: number
+  /** Whether this desk has held an entry of the person with another nonce. */
+  readonly hasReplaced?: boolean
 }
 
 /** An entry that was checked, with the nonce of its log-in and the person's place in the list of voters. */
@@ -33,8 +34,6 @@ export interface NewEntry extends Kept {
   readonly place: number
   /** Whether the person gets a message about it. */
   readonly isTold: boolean
-  /** Whether the person logged in through another desk. */
-  readonly isFromElsewhere?: boolean
 }
 
 /** What happened to an entry: it is new, it was there before, or why it does not stand. */
@@ -44,6 +43,7 @@ export type Entered = 'new' | 'same' | 'newer-entry' | 'log-in-used' | 'log-in-e
 interface Standing {
   readonly at: number
   readonly arrivedAt: number
+  readonly hasReplaced: boolean
   readonly ids: readonly string[]
   readonly credentials: readonly string[]
 }
@@ -170,7 +170,8 @@ export class Book {
       const batch = this.#nextBatch()
       const judged = batch.map((one) => {
         const id = this.#idOf(one.entry)
-        return { ...one, id, ...this.#judge(one.entry, id) }
+        const entry = { ...one.entry, hasReplaced: this.#hasRival(one.entry) }
+        return { ...one, entry, id, ...this.#judge(entry, id) }
       })
       const operations = judged.flatMap(({ changes }) => changes)
       try {
@@ -206,8 +207,14 @@ export class Book {
     return this.standing(place) === nonce ? this.#people.get(place)!.ids[0]! : entryId(nonce, entry)
   }
 
+  /** Whether this desk holds or has held an entry of the person with another nonce. */
+  #hasRival({ place, nonce }: NewEntry): boolean {
+    const known = this.#people.get(place)
+    return known !== undefined && (known.hasReplaced || known.ids.some((id) => nonceIn(id) !== nonce))
+  }
+
   #judge(
-    { place, nonce, at, arrivedAt, entry, isTold, isFromElsewhere }: NewEntry,
+    { place, nonce, at, arrivedAt, entry, isTold, hasReplaced }: NewEntry,
     id: string,
   ): {
     readonly result: Entered
@@ -223,10 +230,14 @@ export class Book {
     if (known?.at === at && known.ids.map(nonceIn).includes(nonce))
       return refuse(known.ids.length === 1 ? 'same' : 'log-in-used')
     if (countingIn(entry).some((ticket) => this.#isTaken(ticket, place))) return refuse('ticket-taken')
-    const kept: Kept = { entry, at, ...(arrivedAt !== undefined && { arrivedAt }) }
+    const kept: Kept = {
+      entry,
+      at,
+      ...(arrivedAt !== undefined && { arrivedAt }),
+      ...(hasReplaced && { hasReplaced }),
+    }
     if (this.standing(place) === nonce) return { result: 'same', changes: [put(ENTRIES, id, kept)] }
-    if (isFromElsewhere === true && known !== undefined && at <= known.arrivedAt)
-      return refuse('log-in-early')
+    if (known !== undefined && at <= known.arrivedAt) return refuse('log-in-early')
     const isSecond = at === known?.at
     if (isSecond && known!.ids.length > 1) return refuse('log-in-used')
     const old = isSecond ? [] : (known?.ids ?? [])
@@ -250,7 +261,7 @@ export class Book {
   }
 
   /** Notes a stored entry in memory. */
-  #place(place: number, id: string, { entry, at, arrivedAt = at }: Kept): void {
+  #place(place: number, id: string, { entry, at, arrivedAt = at, hasReplaced = false }: Kept): void {
     const known = this.#people.get(place)
     if (known !== undefined && known.at > at) return
     const isSecond = known?.at === at
@@ -263,6 +274,7 @@ export class Book {
     this.#people.set(place, {
       at,
       arrivedAt,
+      hasReplaced,
       ids: isSecond ? [...known!.ids, id] : [id],
       credentials: isSecond ? [...known!.credentials, ...credentials] : credentials,
     })

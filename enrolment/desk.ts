@@ -170,7 +170,7 @@ export class EnrolmentDesk {
       const kept = { ...entry, tickets: withoutOthers(entry.tickets, tickets.value) }
       const isTold = onEntry !== undefined
       const arrivedAt = Math.floor(now() / 1000)
-      const entered = await book.enter({ entry: kept, nonce, place, at, arrivedAt, isTold, isFromElsewhere })
+      const entered = await book.enter({ entry: kept, nonce, place, at, arrivedAt, isTold })
       if (entered === 'new') onEntry?.(entryId(nonce, entry))
       else if (entered !== 'same') throw REFUSED[entered]
     }

@@ -31,6 +31,7 @@ export interface MergeFault {
     | 'entries-missing'
     | 'entries-disputed'
     | 'entries-outvoted'
+    | 'entries-replaced'
     | 'log-in-used'
     | 'ticket-shared'
   /** The registrar of the desk, if it concerns one. */
@@ -88,12 +89,15 @@ export async function mergeEvidence(
   let done = 0
   for (const [file, { path }] of files.entries()) {
     const refused = new Map<string, number>()
+    const replaced = new Set<Listed>()
     for await (const kept of readEntries(path)) {
       const found = await judge(kept.entry, check, entries)
       if (typeof found === 'string') refused.set(found, (refused.get(found) ?? 0) + 1)
       else found.files.add(file)
+      if (typeof found !== 'string' && kept.hasReplaced === true) replaced.add(found.person)
       onEntry?.(++done)
     }
+    faults.push(...replacedAt(heads[file]!.registrar, replaced))
     for (const [reason, count] of [...refused].sort(([a], [b]) => (a < b ? -1 : 1)))
       faults.push({
         ...{ code: 'entries-invalid', desk: heads[file]!.registrar, people: [] },
@@ -239,6 +243,14 @@ function commonKeys(heads: readonly EvidenceHead[]): {
 function bareKey(key: JWK, isNameCommon: boolean): JWK {
   const kept = ['kty', 'n', 'e', 'crv', 'x', 'y', ...(isNameCommon ? ['kid'] : [])]
   return Object.fromEntries(Object.entries(key).filter(([name]) => kept.includes(name)))
+}
+
+/** A desk cannot prove this, so each has its own list: a cheating one cannot hide a name among many false ones. */
+function replacedAt(desk: string, replaced: ReadonlySet<Listed>): readonly MergeFault[] {
+  if (replaced.size === 0) return []
+  const people = [...replaced].sort((a, b) => a.place - b.place).map(({ name }) => name)
+  const detail = 'it has had entries with different keys in their names. Ask them whether they enrolled again'
+  return [{ code: 'entries-replaced', desk, people, detail }]
 }
 
 function missingIn(file: number, desk: string, entries: readonly Found[]): readonly MergeFault[] {

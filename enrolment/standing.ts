@@ -26,7 +26,7 @@ interface Held extends Found {
   readonly isCommon: boolean
 }
 
-type Conflict = 'log-in-used' | 'entries-disputed' | 'entries-outvoted' | 'ticket-shared'
+type Conflict = 'log-in-used' | 'entries-disputed' | 'entries-outvoted' | 'entries-replaced' | 'ticket-shared'
 
 /** A conflict between entries, with the names of the people concerned. */
 export interface ConflictFault {
@@ -41,6 +41,8 @@ const DETAILS: Readonly<Record<Conflict, string>> = {
     'the desks have different entries in their names, and most desks have none of them, so none counts. Ask them how often they logged in, and send them letters',
   'entries-outvoted':
     'a later entry in their names does not count, because most desks do not have it. Ask them whether they enrolled again',
+  'entries-replaced':
+    'a desk has an earlier entry with another key in their names, which does not count. Ask them whether they enrolled again',
   'ticket-shared':
     'they have handed in a ticket that another person has handed in, too, so they are not on the roll',
 }
@@ -93,7 +95,7 @@ function choose(held: readonly Held[]): { readonly entry?: Held; readonly confli
   }
   if (next?.at === latest.at) return { conflict: 'log-in-used' }
   const isContested = held.some((one) => one !== latest && one.at >= latest.at)
-  return isContested ? { entry: latest, conflict: 'entries-outvoted' } : { entry: latest }
+  return { entry: latest, conflict: isContested ? 'entries-outvoted' : 'entries-replaced' }
 }
 
 /** Of several entries with one ticket, a proof wins, and then the majority of desks. In a tie all of them lose. */

@@ -1,10 +1,10 @@
-/** What `credentials enrol --log-in` does about a hand-in that too few desks have stored. */
+/** What `credentials enrol --log-in` does about a hand-in that fails, and so that no credential is sent twice. */
 import { rename } from 'node:fs/promises'
 import { type HandedIn, registrarsIn } from '../../client/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { count } from '../../office/text.ts'
 import type { Context } from '../context.ts'
-import { type EnrolmentFile, enrolmentPath } from './enrolment-file.ts'
+import { type EnrolmentFile, enrolmentPath, readEnrolmentFile, writeEnrolmentFile } from './enrolment-file.ts'
 import { reasonOfRefusal } from './refusals.ts'
 
 const NEXT = 'Repeat the command with all desks after --log-in: it logs in at the next one'
@@ -16,6 +16,45 @@ export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: stri
   const stored = `${count(registrarsIn(receipts), 'desk')} of the ${needed} that are needed stored your entry`
   const what = receipts.length === 0 ? reason : `only ${stored}, so it may not count: ${reason}`
   return new OfficeError(code, `${what}. ${NEXT}${help}`)
+}
+
+/** Says that the voter came back with a log-in for another credential. */
+export function otherLogIn(desk: string): OfficeError {
+  return new OfficeError(
+    'token-invalid',
+    `the log-in through ${desk} was not made for your credential, so nothing was sent. Tell the registrars, and repeat the command with another desk first after --log-in`,
+  )
+}
+
+/** Counts the hand-in as failed before it begins, so that a run that is stopped leaves no credential to send again. */
+export async function markAsSent(out: string, file: EnrolmentFile, desk: string): Promise<void> {
+  const stored = await readEnrolmentFile(out)
+  if (stored?.nonce !== file.nonce || stored.failedAt !== undefined || stored.receipts.length > 0)
+    throw new OfficeError(
+      'interrupted',
+      `another run of this command has used ${out}, so this one sent nothing`,
+    )
+  await writeEnrolmentFile(out, { ...file, failedAt: desk })
+}
+
+/** Ends a run whose credential was handed in by an earlier one. */
+export function sayHandedIn(out: string, file: EnrolmentFile, context: Context): void {
+  const { election, hidesWhoVotes, closesAt, receipts } = file
+  context.say(
+    `The credential in ${out} was handed in before, and ${count(registrarsIn(receipts), 'desk')} stored it. Nothing was sent now.`,
+    'To enrol again, repeat the command with another --out.',
+  )
+  const desks = receipts.map(({ desk }) => desk)
+  context.end({
+    ok: true,
+    election,
+    out,
+    receipts: enrolmentPath(out),
+    hidesWhoVotes,
+    closesAt,
+    desks,
+    refusals: [],
+  })
 }
 
 /**

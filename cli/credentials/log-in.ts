@@ -2,13 +2,13 @@
  * `psephos credentials enrol --log-in DESK`: makes a credential, has the voter log in with a browser, and hands the entry in at all enrolment desks.
  *
  * The private credential is on the disk before anything leaves this machine. A log-in that was interrupted is repeated with the same command.
+ * A credential is handed in once: a desk that has seen it could hand it in ahead of the voter, and then replace it.
  */
 
 import { toHex } from '../../base/index.ts'
 import {
   type Client,
   type DeskNotice,
-  type DeskReceipt,
   doubtsIn,
   type HandedIn,
   logInAddress,
@@ -26,9 +26,9 @@ import { requireUuid } from '../../office/voters/credentials.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import type { Context } from '../context.ts'
 import { type EnrolmentFile, enrolmentPath, readEnrolmentFile, writeEnrolmentFile } from './enrolment-file.ts'
-import { desksAfter, setAside, unconfirmed } from './hand-in.ts'
+import { desksAfter, markAsSent, otherLogIn, sayHandedIn, setAside, unconfirmed } from './hand-in.ts'
 import { AGAIN, reasonOfRefusal } from './refusals.ts'
-import { type LogInResult, logInResultIn, openWayBack, type WayBack } from './way-back.ts'
+import { type LogInResult, logInResultIn, OTHER_NONCE, openWayBack, type WayBack } from './way-back.ts'
 
 export interface LogInOptions extends NetworkOptions {
   readonly election: string
@@ -52,6 +52,8 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
   if (before === undefined) await requireFree(out)
   else if (before.election !== uuid)
     throw usageError(`${out} is your credential for election ${before.election}; give another --out`)
+  if (before !== undefined && before.receipts.length > 0 && before.failedAt === undefined)
+    return sayHandedIn(out, before, context)
   await withNetwork(options, context, async (connection) => {
     const { client } = connection
     const logIn = desksAfter(options.logIn, before?.failedAt)
@@ -62,13 +64,9 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
     if (kept !== undefined)
       context.progress(`${out} has your credential already, so this log-in goes on with it`)
     const handed = await logInAndHandIn(connection, file, desk, options, context)
-    const { receipts: fresh, refusals, hasMajority } = handed
-    const isFresh = (one: DeskReceipt): boolean => fresh.some((other) => other.desk === one.desk)
-    const receipts = [...file.receipts.filter((one) => !isFresh(one)), ...fresh]
-    const isSure = hasMajority && doubtsIn(handed, desk.address).length === 0
-    // A credential that was enrolled in an earlier run stays where it is.
-    const isSpent = !hasMajority && file.receipts.length === 0
-    await writeEnrolmentFile(out, { ...file, receipts, ...(isSpent && { failedAt: desk.address }) })
+    const { receipts, refusals, hasMajority } = handed
+    const isSure = hasMajority && doubtsIn(handed, desk.address, options.logIn).length === 0
+    await writeEnrolmentFile(out, { ...file, receipts, ...(!hasMajority && { failedAt: desk.address }) })
     if (!hasMajority) throw unconfirmed(handed, contactText(desk.notice))
     const advice = isSure
       ? 'Most desks have, which is enough'
@@ -158,19 +156,21 @@ async function logInAndHandIn(
   options: LogInOptions,
   context: Context,
 ): Promise<HandedIn> {
-  const wayBack = await openWayBack(options.port)
+  const wayBack = await openWayBack(file.nonce, options.port)
   try {
     const door = logInAddress(address, file.nonce, wayBack.address, { isByReference: true })
     await showDoor(door, notice, options, context)
     for (;;) {
       const result = await withToken(await nextLogIn(wayBack, options, context), address)
       if ('refused' in result) {
+        if (result.refused === OTHER_NONCE) throw otherLogIn(address)
         context.warn(`${reasonOfRefusal(result.refused)}. ${AGAIN}`)
         continue
       }
       context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'desk')}`)
       const desks = [address, ...notice.desks, ...options.logIn]
       const entry = { entry: JSON.stringify(file.entry), token: result.token, desks }
+      await markAsSent(options.out, file, address)
       return orFail(await client.handIn(entry))
     }
   } finally {
@@ -234,7 +234,7 @@ async function nextLogIn(
       ;
       text = 'That is not the address of a finished log-in. Paste the whole address: '
     ) {
-      const result = logInResultIn(await terminal!.ask(text, 'hidden', done.signal))
+      const result = logInResultIn(await terminal!.ask(text, 'hidden', done.signal), wayBack.nonce)
       if (result !== undefined) return result
     }
   }
@@ -260,7 +260,7 @@ async function sayWhatNow(
   const desks = registrarsIn(receipts)
   if (2 * desks <= draft.registrars.length)
     context.warn(
-      `the election has ${draft.registrars.length} registrars. If more of them have published a desk, enrol again with all desks after --log-in: one desk can conceal the others`,
+      `the election has ${draft.registrars.length} registrars. If more of them have published a desk, enrol again with another --out and all desks after --log-in: one desk can conceal the others`,
     )
   const state = isSure ? 'You have enrolled' : 'A desk has refused your entry, so you may not be enrolled'
   context.say(

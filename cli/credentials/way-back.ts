@@ -16,6 +16,8 @@ export type LogInResult =
 export interface WayBack {
   /** Where the desk sends the voter's browser after the log-in. */
   readonly address: string
+  /** The nonce of the device. Log-ins with another one are refused. */
+  readonly nonce: string
   /** Resolves to the result of the next log-in that ends. */
   next(): Promise<LogInResult>
   close(): void
@@ -24,16 +26,31 @@ export interface WayBack {
 /** Characters of a token with many claims, and of its name. */
 const BODY_LENGTH_MAX = 32_768
 
+/** The refusal of a log-in that was made for another nonce than that of the device. */
+export const OTHER_NONCE = 'other-nonce'
+const FOREIGN: LogInResult = { refused: OTHER_NONCE }
+
 /** Reads the result from the fragment of an address, or from a whole address that a person pasted. */
-export function logInResultIn(text: string): LogInResult | undefined {
+export function logInResultIn(text: string, nonce: string): LogInResult | undefined {
   const [, name, value] = /#(log-in|log-in-reference|log-in-refused)=([\w.~+/=-]+)\s*$/.exec(text) ?? []
   if (value === undefined) return undefined
-  if (name === 'log-in-reference') return { reference: value.slice(value.indexOf('.') + 1) }
-  return name === 'log-in' ? { token: value } : { refused: value }
+  if (name === 'log-in-refused') return { refused: value }
+  // A cheating desk can send the voter through an honest one with its own nonce. It must not get that log-in.
+  if (name === 'log-in') return nonceIn(value) === nonce ? { token: value } : FOREIGN
+  return value.startsWith(`${nonce}.`) ? { reference: value.slice(nonce.length + 1) } : FOREIGN
 }
 
-/** Opens the server; `port` 0 means any free one. */
-export async function openWayBack(port = 0): Promise<WayBack> {
+/** The nonce in an ID token (a JSON Web Token, RFC 7519). The desks check the signature. */
+function nonceIn(token: string): unknown {
+  try {
+    return JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString()).nonce
+  } catch {
+    return undefined
+  }
+}
+
+/** Opens the server for log-ins with this nonce; `port` 0 means any free one. */
+export async function openWayBack(nonce: string, port = 0): Promise<WayBack> {
   // Other pages in the browser do not know the path, so they cannot hand in a log-in of somebody else.
   const path = `/${randomBytes(16).toString('hex')}`
   const results: LogInResult[] = []
@@ -46,7 +63,7 @@ export async function openWayBack(port = 0): Promise<WayBack> {
       body += piece
       if (body.length > BODY_LENGTH_MAX) break
     }
-    const result = body.length > BODY_LENGTH_MAX ? undefined : logInResultIn(body)
+    const result = body.length > BODY_LENGTH_MAX ? undefined : logInResultIn(body, nonce)
     if (result === undefined) return answer(response, 400, 'text/plain', 'This is no log-in.')
     results.push(result)
     answer(response, 200, 'text/plain', '')
@@ -55,6 +72,7 @@ export async function openWayBack(port = 0): Promise<WayBack> {
   await listening(server, port)
   return {
     address: `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`,
+    nonce,
     next: async () => {
       while (results.length === 0)
         await new Promise<void>((resolve) => {

@@ -6,6 +6,7 @@
  */
 import { fromHex, utf8 } from '../../base/index.ts'
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, sha256Hex, verifySignature } from '../../crypto/index.ts'
+import { webAddress } from '../../network/index.ts'
 import { deskAddress } from './address.ts'
 import type { DeskKey, EntryReceipt, HandedTicket } from './messages.ts'
 import type { DeskFailure, DeskReceipt, HandedIn } from './types.ts'
@@ -68,10 +69,16 @@ export function registrarsIn(receipts: readonly DeskReceipt[]): number {
 /**
  * Returns the refusals that leave an entry with a majority in doubt after a log-in at `desk`. That desk can have got a second
  * log-in for an entry of its own, and can be "most desks" together with a desk that refused the voter's entry. So
- * refusals matter only if the majority depends on the receipt of that desk.
+ * refusals matter only if the majority depends on the receipt of that desk. If some addresses came from a desk, give
+ * the voter's own as `named`: only these count as other desks, because a desk can name itself under a second address.
  */
-export function doubtsIn({ receipts, refusals, needed }: HandedIn, desk: string): readonly DeskFailure[] {
-  const others = receipts.filter((one) => deskAddress(one.desk) !== deskAddress(desk))
+export function doubtsIn(
+  { receipts, refusals, needed }: HandedIn,
+  desk: string,
+  named?: readonly string[],
+): readonly DeskFailure[] {
+  const isNamed = (address: string): boolean => named?.some((one) => webAddress(one) === address) ?? true
+  const others = receipts.filter((one) => isNamed(one.desk) && deskAddress(one.desk) !== deskAddress(desk))
   return registrarsIn(others) >= needed ? [] : refusals.filter(({ code }) => code !== 'unreachable')
 }
 

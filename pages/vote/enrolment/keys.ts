@@ -35,7 +35,7 @@ export interface Key {
   readonly desk?: string | undefined
   /** After a log-in at `desk`, the desks on these hosts refused the entry. */
   readonly contested?: { readonly desk: string; readonly hosts: readonly string[] } | undefined
-  /** Whether a hand-in has failed, so that the next log-in needs a new key. */
+  /** Whether the entry was sent, so that the next log-in needs a new key. */
   readonly isSpent?: boolean | undefined
   /** Keys of this device that some desks have stored, but not enough; the newest first. One of them may get on the roll. */
   readonly unconfirmed?: readonly Pick<Key, 'code' | 'nonce' | 'entry' | 'receipts'>[] | undefined

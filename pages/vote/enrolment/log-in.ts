@@ -1,7 +1,7 @@
 /**
  * The way to the identity provider and back. The key is stored before the voter leaves the page. The voter comes back
  * with a one-time reference behind `#` in the address, for which the desk gives out the token. The token stays in
- * memory, so a page that is closed before a desk has the entry needs a new log-in.
+ * memory, so a page that is closed before a desk has the entry needs a new log-in. A key is sent with one log-in only.
  */
 import { doubtsIn } from '../../../client/index.ts'
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../client/pages.ts'
@@ -10,6 +10,7 @@ import {
   type Arrival,
   clientOf,
   type Desks,
+  isEnrolled,
   keyOf,
   type LogIn,
   news,
@@ -79,9 +80,11 @@ export async function leave(state: State): Promise<boolean> {
   if (desks.kind !== 'there') return true
   const { address: desk, notice, all } = desks
   const key = usableKey(state) ?? (prepared && newKey(election.uuid, prepared, notice))
-  if (key === undefined) return true
+  if (key === undefined) return askDesks(state).then(() => true)
   const { contested, unconfirmed } = keyOf(state) ?? {}
   if (!keys.keep({ ...key, contested, unconfirmed, isSpent: false, desk, desks: all })) return false
+  // The browser can bring this page back from its history after the key was sent.
+  state.prepared = undefined
   const returnTo = location.origin + location.pathname + location.search
   location.assign((await clientOf(visit)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }))
   return true
@@ -147,9 +150,15 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
   try {
     const client = await clientOf(visit)
     token = 'token' in logIn ? logIn.token : await client.takeToken({ desk, reference: logIn.reference })
+    if (!markAsSent(state, key.nonce, token))
+      return show({
+        kind: 'refused',
+        code: 'not-logged-in',
+        message: 'the key cannot be sent with this log-in',
+      })
     const handed = await client.handIn({ entry, token, desks })
     if (isAccepted(handed, key)) {
-      keys.keep({ ...key, receipts: handed.receipts, unconfirmed: undefined })
+      keys.keep({ ...key, isSpent: true, receipts: handed.receipts, unconfirmed: undefined })
       state.hasJustEnrolled = true
       return show(undefined)
     }
@@ -162,6 +171,21 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
     const message = error instanceof Error ? error.message : String(error)
     show({ kind: 'refused', code: token === undefined ? 'not-logged-in' : 'unreachable', message, token })
   }
+}
+
+/**
+ * Stores that the key is sent, before any desk sees it. Returns false if it must not be sent with this token: a desk
+ * that knows the entry could hand it in ahead of the voter, and then replace it. Another tab may have sent it just now.
+ */
+function markAsSent(state: State, nonce: string, token: string): boolean {
+  if (keyOf(state)?.nonce !== nonce) return false
+  if (state.sent?.nonce === nonce) return state.sent.token === token
+  const key = usableKey(state)
+  if (key === undefined || isEnrolled(keyOf(state))) return false
+  state.keys.keep({ ...key, isSpent: true })
+  if (keyOf(state)?.isSpent !== true) return false
+  state.sent = { nonce, token }
+  return true
 }
 
 /** Refusals after which the same log-in can still succeed. */

@@ -60,6 +60,8 @@ export interface State {
   /** Why no key could be made. */
   failure?: unknown
   arrival?: Arrival | undefined
+  /** The log-in with which this page has sent an entry. Only this one can send it again. */
+  sent?: { readonly nonce: string; readonly token: string }
   /** What the network says of the key on this device. */
   status?: VoterStatus | undefined
   /** Whether voters with letters get keys in an exchange. */

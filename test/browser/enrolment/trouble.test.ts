@@ -51,7 +51,7 @@ describe('enrolment in trouble', function () {
     }
   })
 
-  it('asks for a new log-in if the page was closed before a desk had the entry, and keeps the key', async () => {
+  it('asks for a new log-in if the page was closed before a desk had the entry, and makes a new key', async () => {
     const { page } = await aBrowser(stage)
     await page.route(ENTRIES, () => new Promise(() => undefined))
     await page.goto(election.address)
@@ -65,7 +65,7 @@ describe('enrolment in trouble', function () {
     await assertScreen(next, 'The park', 'unfinished')
     await logIn(next, 'bo')
     await atHeading(next, 'You are enrolled')
-    assert.equal((await storedKey(next)).code, code)
+    assert.notEqual((await storedKey(next)).code, code)
     await next.context().close()
   })
 

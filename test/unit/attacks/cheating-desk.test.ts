@@ -10,6 +10,7 @@ import { encryptNumbers } from '../../../election/any/create-ballot.ts'
 import { groupOf, NEUTRAL } from '../../../election/any/exchange.ts'
 import { anyBallotJson } from '../../../election/any/index.ts'
 import { Book } from '../../../enrolment/book.ts'
+import { writeEvidence } from '../../../enrolment/evidence.ts'
 import { type Merged, mergeEvidence } from '../../../enrolment/merge.ts'
 import { exchangesOf } from '../../../enrolment/terms.ts'
 import { systemRandom } from '../../../node/random.ts'
@@ -112,6 +113,7 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
       nonce: open.nonce,
       entry: JSON.stringify(open.with('')),
       hidesWhoVotes: false,
+      isSpent: false,
     }
     keys.keep({ ...keys.of(election), ...own, election, receipts: [], desk: site[desk], desks: site })
     await handIn(state, { token: token ?? (await logIn(open, desk)) })
@@ -137,6 +139,35 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
     const open = anOpenEntry(place)
     assert.equal(await enrol(0, open), 'unconfirmed')
     assert.equal(state.keys.of(place.election)?.unconfirmed?.[0]?.code, open.nonce)
+  })
+
+  it('stores that a key is sent before any desk sees it, and sends it again only with the same token', async () => {
+    const open = anOpenEntry(place)
+    const sent: [string, boolean | undefined][] = []
+    const client = {
+      handIn: async ({ token }: LoggedIn) => {
+        sent.push([token, state.keys.of(place.election)?.isSpent])
+        throw new Error('no network')
+      },
+    }
+    state = { ...state, visit: { replace: () => {}, voter: async () => client } as never }
+    const otherTab = { ...state }
+    await enrol(2, open, 'first')
+    await handIn(otherTab, { token: 'second' })
+    await handIn(state, { token: 'third' })
+    await handIn(state, { token: 'first' })
+    assert.deepEqual(sent, [
+      ['first', true],
+      ['first', true],
+    ])
+  })
+
+  it('keeps an entry against an earlier log-in that the cheating desk got through the honest desk itself', async () => {
+    const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
+    const token = await logIn(own, 2)
+    const body = JSON.stringify(taken.with(await logIn(taken, 0)))
+    assert.equal(await enrol(2, own, token), 'enrolled')
+    assert.equal((await fetch(`${site[0]}entries`, { method: 'POST', body })).status, 409)
   })
 
   it('is not kept out by a desk that always refuses', async () => {
@@ -198,6 +229,39 @@ describe('the entries of the desks', () => {
       const { book: again } = await Book.open(database, placeOf)
       assert.deepEqual([again.standing(0), again.standing(1), (await again.notices()).size], [nonce, salt, 2])
     }
+  })
+
+  it('name a person whose entry was replaced at one desk, also after a restart and a further log-in', async () => {
+    const [own, taken] = [
+      await town.entry('ada', [town.ticket(0)]),
+      await town.entry('ada', [town.ticket(0)]),
+    ]
+    const database = memoryDatabase()
+    for (const [at, entry] of [own, taken, taken].entries()) {
+      const { book } = await Book.open(database, () => 0)
+      await book.enter({ entry, nonce: entry.salt, place: 0, at, isTold: false })
+    }
+    const { book } = await Book.open(database, () => 0)
+    const { faults } = await inTemporaryDirectory(async (directory) => {
+      const [path, key] = [
+        `${directory}/kept`,
+        { ...aDeskKey(town.terms, 'Athens'), privateKey: privateKeyOf('desk') },
+      ]
+      await book.keepKeys([town.providerKey])
+      await writeEvidence(path, { terms: town.terms, electionName: '', registrar: 'Athens' }, book, key)
+      return mergeEvidence([path], unwrap(readVoterList(utf8(VOTERS))))
+    })
+    assert.deepEqual(
+      faults.map(({ code, people }) => [code, people]),
+      [['entries-replaced', ['Ada']]],
+    )
+  })
+
+  it('name a person whose entry one desk still holds, while most desks hold a later one', async () => {
+    const own = await town.entry('ada', [town.ticket(0)])
+    const taken = await town.entry('ada', [town.ticket(0)], { auth_time: 2020, iat: 2020 })
+    const { faults } = await merge((desk) => ({ entries: [desk === 'Athens' ? own : taken] }))
+    assert.deepEqual(faults.find(({ code }) => code === 'entries-replaced')?.people, ['Ada'])
   })
 
   it('are still read and replaced if an earlier release stored them by their nonce alone', async () => {

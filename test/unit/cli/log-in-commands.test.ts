@@ -105,7 +105,9 @@ function aDesk(place: DeskPlace, entries: Entry[], changes: Parameters<typeof aN
   return (path, entry) => {
     const url = new URL(path, 'http://desk')
     if (url.pathname === '/desk/enrolment.json') return [200, aNotice(place, changes)]
-    if (url.pathname === '/desk/log-in') return [303, `${url.searchParams.get('return')}#log-in=a.b-c.d_e`]
+    const claims = Buffer.from(JSON.stringify({ nonce: url.searchParams.get('nonce') })).toString('base64url')
+    if (url.pathname === '/desk/log-in')
+      return [303, `${url.searchParams.get('return')}#log-in=a.${claims}.d_e`]
     if (url.pathname !== '/desk/entries' || entry === undefined) return [404, {}]
     entries.push(entry)
     return [200, aReceipt(place, entry)]
@@ -133,7 +135,8 @@ describe('psephos credentials enrol --log-in', () => {
       assert.match(run.stdout, /The registrars can see whether you vote/)
       assert.match(run.stdout, /psephos credentials check/)
       assert.equal(entries.length, 1)
-      assert.equal(entries[0]?.token, 'a.b-c.d_e')
+      assert.ok(entries[0])
+      assert.match(entries[0].token, /^a\.[\w-]+\.d_e$/)
       const own = publicCredential(credentialSecret(uuid, credential))
       assert.equal(entries[0].tickets[0]?.credential, toHex(own))
       assert(
@@ -187,7 +190,7 @@ describe('psephos credentials enrol --log-in', () => {
       assert.match((await check()).stderr, /abandoned: the exchange of election .* enrol again/)
     }))
 
-  it('goes on with the same credential after it was stopped before the log-in', () =>
+  it('goes on with the same credential after it was stopped before the log-in, and sends it only once', () =>
     inTown([], async (town) => {
       const { path, enrol } = town
       const entries: Entry[] = []
@@ -199,13 +202,12 @@ describe('psephos credentials enrol --log-in', () => {
         const run = await enrol(desk)
         assert.equal(run.exitCode, 0, run.stderr)
         assert.equal(readFileSync(path('mine.txt'), 'utf8'), credential)
-        // Later, another desk answers, and the receipt of the first one stays.
+        // A further run keeps the credential and its receipt.
         await withDesk(aDesk(town, entries), async (other) => assert.equal((await enrol(other)).exitCode, 0))
         const { receipts } = JSON.parse(readFileSync(path('mine.txt.enrolment.json'), 'utf8'))
-        assert.equal(receipts.length, 2)
+        assert.equal(receipts.length, 1)
       })
-      assert.equal(entries.length, 2)
-      assert.deepEqual(entries[0]?.tickets, entries[1]?.tickets)
+      assert.equal(entries.length, 1)
     }))
 
   it('does not say "enrolled" for one receipt of two, and keeps that credential beside the next one', () =>

@@ -60,6 +60,8 @@ describe('an enrolment desk', () => {
     return open.with(await provider.token({ sub: email, email, aud: 'desk-1', nonce: open.nonce, ...claims }))
   }
   const now = Math.floor(Date.now() / 1000)
+  /** The time of a log-in that is made after the entries of a test have arrived. */
+  const soon = (): number => Math.floor(Date.now() / 1000) + 30
 
   it('enrols a person after a log-in at the provider, and signs a receipt', async () => {
     const open = anOpenEntry(desk.terms)
@@ -196,7 +198,7 @@ describe('an enrolment desk', () => {
   })
 
   it('keeps the entry of the latest log-in, and takes it again', async () => {
-    const [older, newer] = [now - 20, now - 10]
+    const [older, newer] = [now - 20, soon()]
     const first = await entryOf('ada@athens.example', { auth_time: older })
     const second = await entryOf('ada@athens.example', { auth_time: newer })
     assert.deepEqual([await enter(first), await enter(second)], ['receipt', 'receipt'])
@@ -204,14 +206,14 @@ describe('an enrolment desk', () => {
     assert.equal(desk.book.enrolled, 1)
   })
 
-  it('lets neither of two entries from one log-in stand, until the person logs in again', async () => {
-    const at = { auth_time: now - 20 }
+  it('lets neither of two entries from one log-in stand if the provider is ahead, until the person logs in again', async () => {
+    const at = { auth_time: soon() }
     const both = [await entryOf('ada@athens.example', at), await entryOf('ada@athens.example', at)]
     const results = await Promise.all(both.map(enter))
     assert.deepEqual(results.sort(), ['409 log-in-used', 'receipt'])
     assert.equal(desk.book.enrolled, 0)
     assert.deepEqual(await Promise.all(both.map(enter)), ['409 log-in-used', '409 log-in-used'])
-    assert.equal(await enter(await entryOf('ada@athens.example', { auth_time: now })), 'receipt')
+    assert.equal(await enter(await entryOf('ada@athens.example', { auth_time: at.auth_time + 1 })), 'receipt')
     assert.equal(desk.book.enrolled, 1)
   })
 
@@ -237,7 +239,7 @@ describe('an enrolment desk', () => {
   it('limits the entries of a person, not those of an address', async () => {
     const results: string[] = []
     for (let i = 0; i < 11; i++)
-      results.push(await enter(await entryOf('ada@athens.example', { auth_time: now - 30 + i })))
+      results.push(await enter(await entryOf('ada@athens.example', { auth_time: soon() + i })))
     assert.deepEqual([results[9], results[10]], ['receipt', '503 busy'])
     assert.equal(await enter(await entryOf('bo@athens.example')), 'receipt')
   })

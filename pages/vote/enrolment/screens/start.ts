@@ -96,7 +96,8 @@ function logIn(
   }
   const hides = key?.hidesWhoVotes ?? prepared?.hidesWhoVotes
   return [
-    key !== undefined &&
+    keyOf(state) !== undefined &&
+      state.isVoid !== true &&
       element(
         'div',
         { class: 'panel' },

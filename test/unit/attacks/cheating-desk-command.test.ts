@@ -1,0 +1,34 @@
+/** A voter enrols with the command, and logs in at a cheating desk. */
+import { strict as assert } from 'node:assert'
+import { logInResultIn, OTHER_NONCE } from '../../../cli/credentials/way-back.ts'
+import { doubtsIn, type HandedIn } from '../../../client/index.ts'
+
+describe('the command, after a log-in at a cheating desk', () => {
+  it('takes no reference and no token that was made for another nonce', () => {
+    const tokenFor = (nonce: string): string =>
+      `a.${Buffer.from(JSON.stringify({ nonce })).toString('base64url')}.c`
+    assert.deepEqual(logInResultIn('#log-in-reference=aa.r', 'aa'), { reference: 'r' })
+    assert.deepEqual(logInResultIn(`#log-in=${tokenFor('aa')}`, 'aa'), { token: tokenFor('aa') })
+    for (const hash of [
+      '#log-in-reference=bb.r',
+      '#log-in-reference=r',
+      `#log-in=${tokenFor('bb')}`,
+      '#log-in=x',
+    ])
+      assert.deepEqual(logInResultIn(hash, 'aa'), { refused: OTHER_NONCE }, hash)
+  })
+
+  it('does not count a second address that the desk gave for itself as another desk', () => {
+    const [a, b, c] = ['https://a.example/', 'https://b.example/', 'https://c.example/']
+    const receipt = (desk: string, registrar: string): never =>
+      ({ desk, receipt: { key: { registrar } } }) as never
+    const handed: HandedIn = {
+      receipts: [receipt(c, 'c'), receipt(`${c}alias/`, 'c'), receipt(a, 'a')],
+      refusals: [{ desk: b, code: 'newer-entry', message: '' }],
+      needed: 2,
+      hasMajority: true,
+    }
+    assert.deepEqual(doubtsIn(handed, c, [c, a, b]), handed.refusals)
+    assert.deepEqual(doubtsIn(handed, b, [c, a, b]), [])
+  })
+})

@@ -157,12 +157,13 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
         message: 'the key cannot be sent with this log-in',
       })
     const handed = await client.handIn({ entry, token, desks })
+    const answered = { ...key, isSpent: true, isUnanswered: undefined }
     if (isAccepted(handed, key)) {
-      keys.keep({ ...key, isSpent: true, receipts: handed.receipts, unconfirmed: undefined })
+      keys.keep({ ...answered, receipts: handed.receipts, unconfirmed: undefined })
       state.hasJustEnrolled = true
       return show(undefined)
     }
-    keys.keep(spent(key, handed))
+    keys.keep(spent(answered, handed))
     const { code, message } = gravest(handed)
     const canPass = handed.refusals.some((one) => PASSING.has(one.code))
     const isFinal = code !== 'unconfirmed' && !PASSING.has(code)
@@ -182,7 +183,7 @@ function markAsSent(state: State, nonce: string, token: string): boolean {
   if (state.sent?.nonce === nonce) return state.sent.token === token
   const key = usableKey(state)
   if (key === undefined || isEnrolled(keyOf(state))) return false
-  state.keys.keep({ ...key, isSpent: true })
+  state.keys.keep({ ...key, isSpent: true, isUnanswered: true })
   if (keyOf(state)?.isSpent !== true) return false
   state.sent = { nonce, token }
   return true
@@ -230,11 +231,10 @@ function isAccepted(handed: HandedIn, { desk = '', contested }: Key): boolean {
 function spent(key: Key, handed: HandedIn): Key {
   const { code, nonce, entry, desk = '', unconfirmed = [] } = key
   const { receipts, hasMajority } = handed
-  if (receipts.length === 0) return { ...key, isSpent: true }
+  if (receipts.length === 0) return key
   const earlier = unconfirmed.filter((one) => one.nonce !== nonce)
   return {
     ...key,
-    isSpent: true,
     unconfirmed: [{ code, nonce, entry, receipts }, ...earlier].slice(0, UNCONFIRMED_MAX),
     // If most desks refuse, the log-in was bad, and their refusals say nothing against them.
     contested: hasMajority ? { desk, hosts: doubtingHosts(handed, desk) } : key.contested,

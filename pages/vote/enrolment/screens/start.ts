@@ -96,8 +96,7 @@ function logIn(
   }
   const hides = key?.hidesWhoVotes ?? prepared?.hidesWhoVotes
   return [
-    keyOf(state) !== undefined &&
-      state.isVoid !== true &&
+    (key !== undefined || keyOf(state)?.isUnanswered === true) &&
       element(
         'div',
         { class: 'panel' },

@@ -35,7 +35,7 @@ export function countingExchanges<T extends { readonly record: Drafted }>(
   const counting: (Exchange & { readonly found: T })[] = []
   for (const found of numbered.slice(0, MAX_EXCHANGES)) {
     // A later draft must not fill a gap, behind which the administrator has hidden further exchanges.
-    if (draftedAt(found.record) > draftedAt(election)) break
+    if (isDraftedAfter(found.record, election)) break
     const stated = exchangeIn(found.record.draft.questions)
     if (stated === undefined || exchangeFault(found.record, election) !== undefined) continue
     if (!hasCommonTimes({ ...stated, found }, counting)) continue
@@ -78,7 +78,7 @@ export function exchangeFault(exchange: Drafted, election: Drafted): string | un
   const fault = exchangeFaultInVersion3(exchange, election)
   if (fault !== undefined) return fault
   // A later exchange would let the administrator hold up the roll, after it has seen who has enrolled.
-  if (draftedAt(exchange) > draftedAt(election)) return 'it was drafted after the election'
+  if (isDraftedAfter(exchange, election)) return 'it was drafted after the election'
   if (registrarsText(exchange.draft) === registrarsText(election.draft)) return undefined
   return 'it has other registrars, or another number of them must sign'
 }
@@ -90,6 +90,11 @@ export function exchangeFaultInVersion3(exchange: Drafted, election: Drafted): s
   if (!equalBytes(exchange.administrator, election.administrator)) return 'another administrator drafted it'
   if (trusteesText(own) !== trusteesText(other)) return 'it has other trustees'
   return own.closesAt < other.opensAt ? undefined : 'it closes after the election has opened'
+}
+
+/** Whether one election was drafted in a later block than another. Such a draft has no effect on the other. */
+export function isDraftedAfter(one: Drafted, other: Drafted): boolean {
+  return draftedAt(one) > draftedAt(other)
 }
 
 /** Before protocol version 4 a record has no such time, which counts as the earliest. */

@@ -48,7 +48,13 @@ export { checkDraft, parseDraft } from './draft.ts'
 export { choiceElectionOf, electionOf, STRUCK_OFF } from './election-state.ts'
 export { convictionOf, convictions } from './evidence.ts'
 export type { Conviction, SignedContent, StatementSlot } from './evidence-ssz.ts'
-export { countingExchanges, exchangeFault, isLastCounting, preparedElection } from './exchange.ts'
+export {
+  countingExchanges,
+  exchangeFault,
+  isDraftedAfter,
+  isLastCounting,
+  preparedElection,
+} from './exchange.ts'
 export { type Execution, executeBlock, executeWholeBlock, neededBallots } from './execute.ts'
 export { DEFAULT_PARAMETERS, genesisFile, networkIdOf, parametersFault, parseGenesis } from './genesis.ts'
 export { governance, lastChance, motionStep, protocolVersionAt } from './governance.ts'

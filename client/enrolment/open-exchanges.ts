@@ -2,7 +2,7 @@
 import { equalBytes } from '../../base/index.ts'
 import { type Exchange, exchangeUuid } from '../../election/any/index.ts'
 import type { AnyElection } from '../../election/index.ts'
-import { exchangeFault, preparedElection } from '../../ledger/index.ts'
+import { exchangeFault, isDraftedAfter, preparedElection } from '../../ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { type CertifiedExchange, readExchanges, readIfThere } from '../questions/exchanges.ts'
 import { type Reader, readElection } from '../reads.ts'
@@ -39,6 +39,8 @@ async function requireNoFalseExchange(reader: Reader, election: CertifiedElectio
   const uuid = exchangeUuid(election.record.draft.uuid, 0)
   const found = await readIfThere(reader, uuid)
   if (found === undefined || !equalBytes(found.record.administrator, election.record.administrator)) return
+  // Otherwise the administrator could end the enrolment at a moment of its choice.
+  if (isDraftedAfter(found.record, election.record)) return
   const fault = exchangeFault(found.record, election.record) ?? 'it is the reserve of no exchange'
   throw new PsephosError(
     'exchange-invalid',

@@ -1,8 +1,8 @@
 /**
  * The space of transactions that are being verified. It is charged to the peer that sent them, and never to the voter,
- * election or institution that they name. A peer may use as much of the free space as a share (`elections.ts`).
+ * election or institution that they name. A peer may use as much of the free space as a share (`shares.ts`).
  */
-import { fits, type Space } from './elections.ts'
+import { fits, type Space } from './shares.ts'
 
 /** A peer's name; undefined for this node. */
 export type Sender = string | undefined

@@ -154,9 +154,8 @@ export class Pool {
 
   /** Removes transactions that the ledger rejected while building a block, except those that a later time or an earlier block may make valid. */
   drop(rejected: ReadonlyMap<string, Rejection>): void {
-    const tried = [...rejected.keys()].flatMap((id) => this.get(id)?.transaction ?? [])
     // A rejected transaction uses up its share's turn. Otherwise a party could stay first in line with invalid ones.
-    this.#space.shares.served(tried)
+    this.#space.shares.served(new Set(rejected.keys()))
     for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(id)
   }
 
@@ -337,8 +336,8 @@ export class Pool {
   /** Removes the transactions that the block made final or invalid. Only a change of phase makes a ballot invalid. */
   afterCommit(committed: Committed): void {
     const { transactions } = committed.block
+    this.#space.shares.served(new Set(transactions.map(({ id }) => id)))
     for (const { id } of transactions) this.#remove(id)
-    this.#space.shares.served(transactions.map(({ transaction }) => transaction))
     const takesBallots = (uuid: string): boolean => {
       const phase = electionRecord(committed.state, uuid)?.phase
       return phase === 'open' || phase === 'frozen'

@@ -3,9 +3,9 @@ import { assert } from '../../base/index.ts'
 import type { Transaction } from '../../ledger/index.ts'
 import { MAX_VERIFIER_JOBS, VALIDATORS_RESERVE } from '../limits.ts'
 import { Arrivals, type Sender } from './arrivals.ts'
-import { type AdministratorOf, PoolShares } from './elections.ts'
 import { isAboutValidators, type PoolEntry } from './entry.ts'
 import type { Link } from './line.ts'
+import { type AdministratorOf, PoolShares } from './shares.ts'
 import { Slots } from './slots.ts'
 
 export type PoolLimits = Readonly<

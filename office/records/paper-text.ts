@@ -73,10 +73,14 @@ function countText(record: ElectionRecord): string {
     return `${fates.length} registrars have stated totals of the paper ballots. Totals are valid once ${registrarThreshold} registrars state the same ones${alone}.${excess}`
   }
   const difference = totals.ballots - votersOnPaper(record)
+  const causes =
+    (record.tickets?.opened ?? 0) === 0
+      ? 'Ask the registrars why.'
+      : 'The cause can be a mistake of the registrars, or a voter who handed in a false credential at the exchange.'
   const counted =
     difference === 0
       ? `${totals.ballots} paper ballots were counted: as many as voters struck off.`
-      : `${totals.ballots} paper ballots were counted: ${Math.abs(difference)} ${difference > 0 ? 'more' : 'fewer'} than voters struck off. Ask the registrars why.`
+      : `${totals.ballots} paper ballots were counted: ${Math.abs(difference)} ${difference > 0 ? 'more' : 'fewer'} than voters struck off. ${causes}`
   return count('challenging') === 0
     ? counted
     : `${counted} ${count('challenging')} registrars state other totals, which count only if ${registrarThreshold} agree on them.`

@@ -5,7 +5,9 @@ import { publicCredential } from '../../../election/index.ts'
 import type { ElectionDraft } from '../../../ledger/index.ts'
 import { countingExchanges, electionCeremony, provenCiphertexts } from '../../../ledger/index.ts'
 import { writeRoll } from '../../../office/voters/credentials.ts'
+import { aHub, aPeer, viewOf } from '../../support/certified-peers.ts'
 import { withChainCommands } from '../../support/chain-commands.ts'
+import { createClient } from '../../support/client.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/exchange-builders.ts'
 import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../../support/exchanges.ts'
 import { aMotion, anApproval } from '../../support/governance-builders.ts'
@@ -87,6 +89,7 @@ describe('a further exchange', () => {
       const list = write('voters.csv', 'name,weight\nAda,1000\nBo,1\n')
       const made = await run('roll', 'exchange', election.uuid, '--out', path('roll'), '--voters', list)
       assert.match(made.stderr, /2 tickets of weight 1000 were exchanged.*only 1 p/)
+      assert.match(made.stderr, /no exchange for the voters of weight 1 /)
     })
   })
 
@@ -128,6 +131,19 @@ describe('a further exchange', () => {
       counting.map(({ found }) => found),
       numbered.slice(0, 1),
     )
+  })
+
+  it('does not end the enrolment for an election that was drafted without one', async () => {
+    const chain = aNewestChain()
+    for (const draft of [ENROLLED, anExchangeDraft(0)])
+      extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
+    const { hub, transport } = await aHub()
+    const peer = await aPeer(hub, 'peer', () => viewOf(chain))
+    const prepared = await createClient({ trust: chain, peers: [peer.address] }, { transport }).prepareLogIn(
+      ENROLLED.uuid,
+    )
+    await Promise.all([transport.stop(), peer.transport.stop()])
+    assert.ok(prepared.ok, prepared.ok ? '' : prepared.error.detail)
   })
 
   it('gets no roll from a registrar, nor does an exchange get the tickets of another group', async () => {

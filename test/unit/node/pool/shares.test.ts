@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { identified } from '../../../../ledger/index.ts'
-import { PoolShares } from '../../../../node/pool/elections.ts'
 import type { PoolEntry } from '../../../../node/pool/entry.ts'
+import { PoolShares } from '../../../../node/pool/shares.ts'
 import { aDraft, keyOf, signed } from '../../../support/ledger-builders.ts'
 
 const NETWORK: Uint8Array = new Uint8Array(32)
@@ -51,18 +51,41 @@ describe('the shares of a pool', () => {
       const [first] = Array.from({ length: 20 }, (_, i) => shares.add(crowding(i)))
       const honest = aTrusteesEntry('own victim', 'honest')
       shares.add(honest)
+      shares.served(new Set([first!.value.id]))
       shares.remove(first!)
-      shares.served([first!.value.transaction])
       assert.equal([...shares.inTurn()][0], honest)
     })
+
+  it("T10 give one administrator's invented trustees one turn and one group's space together", () => {
+    const shares = new PoolShares((election) => keyOf(election.split(' ')[0]!))
+    for (let i = 0; i < 24; i++) shares.add(aTrusteesEntry(`other ${i}`, `invented ${i}`))
+    const honest = [anEntry(uuid, 1), anEntry(uuid, 2)]
+    for (const entry of honest) shares.add(entry)
+    const order = [...shares.inTurn()]
+    assert.deepEqual([order.length, order[1], order[3]], [26, ...honest])
+    const lastPlace = { count: 1, bytes: 1_000_000 }
+    assert.equal(shares.hasRoom(aTrusteesEntry('other 24', 'invented 24').transaction, 1, lastPlace), false)
+    assert.equal(shares.hasRoom(aTrusteesEntry('own 1', 'honest').transaction, 1, lastPlace), true)
+  })
+
+  it('T10 keep the place of a transaction that did not fit, although a later one of its group did', () => {
+    const shares = new PoolShares((election) => keyOf(election.split(' ')[0]!))
+    const large = aTrusteesEntry('own victim', 'honest')
+    shares.add(large)
+    shares.add(aTrusteesEntry('other 1', 'cheat'))
+    const small = shares.add(aTrusteesEntry('own 1', 'cheat'))
+    shares.served(new Set([small.value.id]))
+    shares.remove(small)
+    assert.equal([...shares.inTurn()][0], large)
+  })
 
   it('have no place any more when nothing of theirs is left', () => {
     const shares = new PoolShares(keyOf)
     const entry = anEntry(uuid, 1)
     const link = shares.add(entry)
     assert.deepEqual([...shares.inTurn()], [entry])
+    shares.served(new Set([entry.id]))
     shares.remove(link)
-    shares.served([share])
     assert.deepEqual([...shares.inTurn()], [])
     assert.ok(shares.hasRoom(share, 1, { count: nearlyFull, bytes: nearlyFull }))
   })

@@ -1,0 +1,175 @@
+/**
+ * The pool's verified transactions by share. Each election has a share for its ballots, and each administrator,
+ * registrar, trustee and validator has one. One of them must not take all space in the pool or in the blocks from the
+ * others. A transaction counts here only after its verification, because until then any stranger may have written its
+ * names (`arrivals.ts`).
+ *
+ * An administrator can invent any number of elections and trustees. So the shares of its elections are one group, and
+ * those of their trustees another. Every other share is a group of its own.
+ *
+ * Space: a share may use up to ROOM_SHARE times the free space (Choudhury and Hahne, "Dynamic queue length thresholds
+ * for shared-memory packet switches", 1998), and a group three times that. So a share leaves space for another one of its
+ * group, and a group for other groups.
+ *
+ * Blocks: the groups take turns with one transaction each, and so do the shares inside a group, the oldest transaction
+ * first. The group and the share that waited longest for a place in a block begin, so that each gets a turn even if a
+ * block has no space for all.
+ */
+import { assert, toHex } from '../../base/index.ts'
+import type { Transaction } from '../../ledger/index.ts'
+import { ROOM_SHARE } from '../limits.ts'
+import type { PoolEntry } from './entry.ts'
+import { Line, type Link } from './line.ts'
+
+/** Returns the key of the administrator who drafted an election. */
+export type AdministratorOf = (uuid: string) => Uint8Array | undefined
+
+/** A number of transactions, and their bytes. */
+export interface Space {
+  readonly count: number
+  readonly bytes: number
+}
+
+/** Whether a transaction of this size fits into the space that is left, and a party that uses `own` may have it. */
+export function fits(
+  own: Space | undefined,
+  size: number,
+  { count, bytes }: Space,
+  times: number = ROOM_SHARE,
+): boolean {
+  return (
+    count >= 1 &&
+    bytes >= size &&
+    (own?.count ?? 0) + 1 <= times * count &&
+    (own?.bytes ?? 0) + size <= times * bytes
+  )
+}
+
+interface Group {
+  readonly name: string
+  count: number
+  bytes: number
+  /** In the order of their turns. */
+  readonly shares: Set<Share>
+}
+
+interface Share {
+  readonly group: Group
+  count: number
+  bytes: number
+  /** Transactions that wait for a block, the oldest first. */
+  readonly waiting: Line<PoolEntry>
+}
+
+export class PoolShares {
+  /** The shares with transactions in the pool, by name. */
+  readonly #shares = new Map<string, Share>()
+  /** Their groups, in the order of their turns. */
+  readonly #groups = new Map<string, Group>()
+  readonly #administratorOf: AdministratorOf
+
+  constructor(administratorOf: AdministratorOf) {
+    this.#administratorOf = administratorOf
+  }
+
+  /** Whether the share and the group of a transaction of this size have space for it. */
+  hasRoom(transaction: Transaction, size: number, left: Space): boolean {
+    const share = this.#shares.get(this.#shareName(transaction))
+    const group = share?.group ?? this.#groups.get(this.#groupName(transaction))
+    return fits(share, size, left) && fits(group, size, left, 3 * ROOM_SHARE)
+  }
+
+  /** Lets a verified transaction wait for a block. Returns its place, for `remove`. */
+  add(entry: PoolEntry): Link<PoolEntry> {
+    const name = this.#shareName(entry.transaction)
+    const share = this.#shares.get(name) ?? this.#newShare(name, this.#groupName(entry.transaction))
+    note(share, entry, 1)
+    return share.waiting.add(entry)
+  }
+
+  remove(link: Link<PoolEntry>): void {
+    const name = this.#shareName(link.value.transaction)
+    const share = this.#shares.get(name)
+    assert(share !== undefined, 'a transaction is counted while it waits')
+    note(share, link.value, -1)
+    share.waiting.remove(link)
+    if (share.count > 0) return
+    this.#shares.delete(name)
+    share.group.shares.delete(share)
+    if (share.group.count === 0) this.#groups.delete(share.group.name)
+  }
+
+  /** The waiting transactions, without the ballots of elections that still take ballots. */
+  doubtful(takesBallots: (election: string) => boolean): readonly PoolEntry[] {
+    const found: PoolEntry[] = []
+    for (const [name, { waiting }] of this.#shares) {
+      if (waiting.first?.value.transaction.kind === 'ballot' && takesBallots(name)) continue
+      for (let link = waiting.first; link !== undefined; link = link.after) found.push(link.value)
+    }
+    return found
+  }
+
+  /**
+   * Moves a share to the end of the order if its oldest transaction has had its turn, and a group if its first share
+   * has. Smaller transactions that only filled a block's rest must not push back a large one that did not fit. Call it
+   * before the transactions are removed.
+   */
+  served(ids: ReadonlySet<string>): void {
+    for (const group of [...this.#groups.values()]) {
+      const shares = [...group.shares]
+      const served = shares.filter(({ waiting }) => ids.has(waiting.first!.value.id))
+      for (const share of served) if (group.shares.delete(share)) group.shares.add(share)
+      if (served[0] === shares[0] && this.#groups.delete(group.name)) this.#groups.set(group.name, group)
+    }
+  }
+
+  /** All transactions that wait for a block, in turns of the groups. */
+  *inTurn(): Generator<PoolEntry> {
+    const turns = [...this.#groups.values()].map(({ shares }) => ({
+      links: [...shares].flatMap(({ waiting }) => waiting.first ?? []),
+      next: 0,
+    }))
+    // The loop also reaches the turns that it adds.
+    for (const turn of turns) {
+      const { value, after } = turn.links[turn.next++]!
+      yield value
+      if (after !== undefined) turn.links.push(after)
+      if (turn.next < turn.links.length) turns.push(turn)
+    }
+  }
+
+  #newShare(name: string, groupName: string): Share {
+    const group = this.#groups.get(groupName) ?? { name: groupName, count: 0, bytes: 0, shares: new Set() }
+    const share: Share = { group, count: 0, bytes: 0, waiting: new Line() }
+    group.shares.add(share)
+    this.#groups.set(groupName, group)
+    this.#shares.set(name, share)
+    return share
+  }
+
+  /** The share of an election's ballots has its uuid as its name. */
+  #shareName(transaction: Transaction): string {
+    if (transaction.kind === 'ballot') return transaction.ballot.uuid
+    const group = this.#groupName(transaction)
+    return 'trustee' in transaction ? `${group}/${toHex(transaction.trustee)}` : group
+  }
+
+  #groupName(transaction: Transaction): string {
+    // The validator in evidence is the accused, not the author.
+    if (transaction.kind === 'evidence') return '/evidence'
+    if ('validator' in transaction) return `/validator/${toHex(transaction.validator)}`
+    if ('administrator' in transaction) return `/administrator/${toHex(transaction.administrator)}`
+    if ('registrar' in transaction) return `/registrar/${toHex(transaction.registrar)}`
+    const isBallot = transaction.kind === 'ballot'
+    const administrator = this.#administratorOf(isBallot ? transaction.ballot.uuid : transaction.uuid)
+    return `/${isBallot ? 'ballots' : 'trustees'}/${toHex(administrator ?? new Uint8Array(0))}`
+  }
+}
+
+/** Counts a transaction that begins (1) or ends (-1) to wait. */
+function note(share: Share, { bytes }: PoolEntry, change: 1 | -1): void {
+  share.count += change
+  share.bytes += change * bytes.length
+  share.group.count += change
+  share.group.bytes += change * bytes.length
+}

@@ -53,6 +53,7 @@ async function screenOf(
   if (!isStrikeable(situation)) return { goTo: back }
   const { waiting } = await paperFileOf(folder).read()
   const last = visit.query.taken === undefined ? undefined : waiting.at(-1)
+  const weight = last && /^\d+$/.exec(visit.query.weight ?? '')?.[0]
   const options = [
     { value: 'yes', text: t.only },
     { value: 'no', text: t.notOnly },
@@ -62,6 +63,7 @@ async function screenOf(
     back: [back, visit.texts.paper.title],
     mistakes,
     body: html`${last && html`<p class="panel" role="status">${t.taken} ${foreign(last.name)}</p>`}
+${weight && html`<p class="panel" role="status">${t.weight(weight)}</p>`}
 <p>${t.story}</p>
 <p class="panel">${t.oneDesk}</p>
 ${form(
@@ -108,5 +110,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     return fault === undefined ? ticked(file, [voter]) : file
   })
   if (fault !== undefined) return refuse({ code: fault })
-  return { goTo: `${linkTo('paper-codes', { election: uuid, station, only, taken: '1' })}#code` }
+  // A voter can show the code of a voter with fewer votes, so the paper ballot must have the weight of the code.
+  const weight = situation.election!.record.roll?.isWeighted ? { weight: `${value.weight}` } : {}
+  return { goTo: `${linkTo('paper-codes', { election: uuid, station, only, taken: '1', ...weight })}#code` }
 }

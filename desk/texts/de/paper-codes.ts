@@ -12,6 +12,8 @@ export const PAPER_CODES: typeof English = {
   take: 'Code annehmen',
   taken: 'Abgehakt:',
   voter: (code) => `Wähler mit dem Code ${code}`,
+  weight: (votes) =>
+    `Zahl der Stimmen für diesen Code: ${votes}. Geben Sie einen Stimmzettel nur für diese Zahl aus, auch wenn der Wähler oder eine Liste eine andere Zahl nennt.`,
   ballotThen:
     'Geben Sie dann den Stimmzettel auf Papier aus. Streichen Sie alle diese Wähler, bevor die Abstimmung endet.',
   noStation: 'Tippen Sie den Namen oder die Nummer Ihres Wahllokals ein.',

@@ -11,6 +11,8 @@ export const PAPER_CODES = {
   take: 'Take the code',
   taken: 'Ticked off:',
   voter: (code: string) => `Voter with the code ${code}`,
+  weight: (votes: string) =>
+    `Number of votes for this code: ${votes}. Hand out a paper ballot for this number only, even if the voter or a list gives another number.`,
   ballotThen: 'Then hand out the paper ballot. Strike off all these voters before the voting ends.',
   noStation: 'Type the name or number of your polling station.',
   noCode: 'This is not the code of a voter on paper. Scan it again.',

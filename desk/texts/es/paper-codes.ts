@@ -12,6 +12,8 @@ export const PAPER_CODES: typeof English = {
   take: 'Tomar el código',
   taken: 'Marcado:',
   voter: (code) => `Votante con el código ${code}`,
+  weight: (votes) =>
+    `Número de votos de este código: ${votes}. Entregue una papeleta solo por este número, aunque el votante o una lista indiquen otro.`,
   ballotThen:
     'Entregue entonces la papeleta de papel. Tache a todos estos votantes antes de que termine la votación.',
   noStation: 'Escriba el nombre o el número de su colegio electoral.',

@@ -12,6 +12,8 @@ export const PAPER_CODES: typeof English = {
   take: 'Prendre le code',
   taken: 'Pointage fait :',
   voter: (code) => `Électeur avec le code ${code}`,
+  weight: (votes) =>
+    `Nombre de voix pour ce code : ${votes}. Donnez un bulletin papier pour ce nombre seulement, même si l’électeur ou une liste indique un autre nombre.`,
   ballotThen: 'Donnez ensuite le bulletin papier. Rayez tous ces électeurs avant la fin du vote.',
   noStation: 'Tapez le nom ou le numéro de votre bureau de vote.',
   noCode: 'Ce n’est pas le code d’un électeur sur papier. Scannez-le encore une fois.',

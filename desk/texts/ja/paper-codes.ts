@@ -12,6 +12,8 @@ export const PAPER_CODES: typeof English = {
   take: 'コードを受け付ける',
   taken: '受け付けました：',
   voter: (code) => `コード ${code} の有権者`,
+  weight: (votes) =>
+    `このコードの票数：${votes}。有権者や名簿が別の票数を示しても、この票数の投票用紙だけを渡してください。`,
   ballotThen:
     'その後で、紙の投票用紙を渡してください。投票が終わる前に、これらの有権者をすべて名簿から除外してください。',
   noStation: 'この投票所の名前か番号を入力してください。',

@@ -30,12 +30,15 @@ const DRAFT = aDraft({
 const { uuid: election } = DRAFT
 
 /** Opens an election for Ada and Ben. Returns their voting codes. */
-async function anOpenElection({ browser, chain, folder }: DeskScene): Promise<readonly string[]> {
+async function anOpenElection(
+  { browser, chain, folder }: DeskScene,
+  list = 'Name\nAda\nBen\n',
+): Promise<readonly string[]> {
   const preparation = aPreparation(chain.networkId, DRAFT, aRoll(1))
   extend(chain, [preparation.draft])
   const brought = await browser.send('voters', {
     ...{ election, does: 'bring' },
-    list: Buffer.from('Name\nAda\nBen\n'),
+    list: Buffer.from(list),
   })
   const seen = /name="seen" value="(\w+)"/.exec(brought.text)?.[1] ?? ''
   await browser.send('voters', { election, does: 'take', seen })
@@ -81,6 +84,16 @@ describe('the desk of a polling station', () => {
         await send(code('Room 3', createCredential(seededRandom('new')))),
         /The network does not answer/,
       )
+    }))
+
+  it('shows the certified weight of a code whose owner it does not know', () =>
+    atADesk(async (scene) => {
+      const [ada = ''] = await anOpenElection(scene, 'Name,Weight\nAda,2\nBen,50\n')
+      await rm(join(scene.folder, 'elections', election, 'credentials/register.csv'))
+      const browser = await scene.restart()
+      const code = paperCodeText(createPaperCode(election, 'Room 3', ada, seededRandom('a code')))
+      const { text } = await browser.send('paper-codes', { election, station: 'Room 3', code, only: 'yes' })
+      assert.match(text, /Number of votes for this code: 2\. Hand out a paper ballot for this number only/)
     }))
 
   it('passes a code on to the other registrars, whose desks verify it but cannot tell who made it', () =>

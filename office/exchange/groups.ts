@@ -4,6 +4,9 @@
  *
  * The people of another exchange are known from its register, if that is given, or from the time when this registrar
  * signed its roll. The folder `KEY.people` has a file for each such roll, with an HMAC under the key for each person.
+ * Its file `compared` has a line for each set of rolls in which this registrar found no person twice.
+ *
+ * Only an accepted roll makes an exchange known: a roll that is only published can still be replaced.
  */
 import { createHmac } from 'node:crypto'
 import { join } from 'node:path'
@@ -33,6 +36,8 @@ export interface Signer {
 /** The people of the registrar's list who have a ticket for an exchange. */
 export interface Holders {
   readonly uuid: string
+  /** The hash of the roll. */
+  readonly hash: Uint8Array
   readonly exchange: Exchange
   readonly people: readonly Voter[]
 }
@@ -73,7 +78,7 @@ export function splitRegisters(
     if (owners.length === 0 || equalBytes(hash, ownHash)) own.push(register)
     for (const exchange of owners) {
       const { voters: people } = comparePeople(entries, register, list, exchange)
-      given.push({ uuid: exchange.read.record.draft.uuid, exchange, people })
+      given.push({ uuid: exchange.read.record.draft.uuid, hash, exchange, people })
     }
   }
   return { own, given }
@@ -81,8 +86,22 @@ export function splitRegisters(
 
 const groupKey = ({ weight, group }: Exchange): string => `${weight} ${group}`
 
+const rollName = (uuid: string, hash: Uint8Array): string => `${uuid}-${toHex(hash)}`
+
 function notePath({ key }: Signer, uuid: string, hash: Uint8Array): string {
-  return join(`${key}.people`, `${uuid}-${toHex(hash)}`)
+  return join(`${key}.people`, rollName(uuid, hash))
+}
+
+/** Whether the accepted roll of an exchange is among the named rolls. */
+function isAmong({ read: { record } }: CertifiedExchange, names: readonly string[]): boolean {
+  return record.roll !== undefined && names.includes(rollName(record.draft.uuid, record.roll.hash))
+}
+
+const comparedPath = (key: string): string => join(`${key}.people`, 'compared')
+
+async function comparedLines(key: string): Promise<readonly string[]> {
+  const path = comparedPath(key)
+  return (await exists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n') : []
 }
 
 function markOf({ pen }: Signer, { election }: Exchange, voter: Voter): string {
@@ -90,16 +109,19 @@ function markOf({ pen }: Signer, { election }: Exchange, voter: Voter): string {
   return createHmac('sha256', pen.privateKey).update(text).digest().toString('base64url', 0, 15)
 }
 
-/** Notes who has a ticket of this roll, unless the folder of the key is read-only. */
+/** Notes who has a ticket of this roll, and the rolls `compared`, unless the folder of the key is read-only. */
 export async function noteHolders(
   signer: Signer,
-  { uuid, exchange, people }: Holders,
-  hash: Uint8Array,
+  { uuid, hash, exchange, people }: Holders,
+  compared: readonly string[],
 ): Promise<void> {
   if (!(await canNote(signer.key))) return
   await makePrivateDirectory(`${signer.key}.people`)
   const marks = people.map((voter) => markOf(signer, exchange, voter)).sort()
   await replaceFile(notePath(signer, uuid, hash), marks.join('\n'), 0o600)
+  if (compared.length < 2) return
+  const lines = new Set([...(await comparedLines(signer.key)), compared.join(' ')])
+  await replaceFile(comparedPath(signer.key), [...lines].join('\n'), 0o600)
 }
 
 /** Reads the noted people of these exchanges. A note is not whole if the list has changed for one of them. */
@@ -118,7 +140,7 @@ async function notedHolders(
       voters ??= new Map(list.map((voter) => [markOf(signer, exchange, voter), voter]))
       const marks = (await readText(path, ROLL_BYTES_MAX)).split('\n')
       const people = marks.flatMap((mark) => voters?.get(mark) ?? [])
-      noted.push({ uuid, exchange, people, isWhole: people.length === marks.length })
+      noted.push({ uuid, hash, exchange, people, isWhole: people.length === marks.length })
     }
   return noted
 }
@@ -134,31 +156,55 @@ export interface OtherGroups {
   readonly despiteExchange: boolean
 }
 
-/** Fails if a person has tickets in two groups, and warns of the exchanges whose people are not known. */
+/**
+ * Fails if a person has tickets in two groups, and warns of the exchanges whose people are not known.
+ * Returns the names of the rolls in which no person is twice.
+ */
 export async function requireOneGroupEach(
   own: Holders,
   { others, given, list, signer, despiteExchange }: OtherGroups,
   desk: Pick<Desk, 'warn'>,
-): Promise<void> {
+): Promise<readonly string[]> {
   const isUnused = (one: CertifiedExchange): boolean =>
     one.read.record.phase === 'abandoned' ||
     others.some((first) => isReserveOf(one, first) && first.read.record.phase === 'tallied')
   const rivals = others.filter((one) => groupKey(one) !== groupKey(own.exchange) && !isUnused(one))
   const uuids = rivals.map(({ read }) => read.record.draft.uuid)
   const noted = signer === undefined ? [] : await notedHolders(signer, rivals, list)
-  const twice = twiceText([own, ...given.filter(({ uuid }) => uuids.includes(uuid)), ...noted])
+  const whole = [own, ...given.filter(({ uuid }) => uuids.includes(uuid))]
+  const twice = twiceText([...whole, ...noted])
   if (twice !== undefined && !despiteExchange)
     throw new OfficeError(
       'people-differ',
       `${twice}. Do not sign; call the registrar who made the rolls. If you are replacing the rolls of all exchanges, add --despite-exchange`,
     )
   if (twice !== undefined) desk.warn(`${twice}.`)
-  const known = new Set([...given, ...noted.filter(({ isWhole }) => isWhole)].map(({ uuid }) => uuid))
-  const unknown = uuids.filter((uuid) => !known.has(uuid))
+  whole.push(...noted.filter(({ isWhole }) => isWhole))
+  const compared = whole.map(({ uuid, hash }) => rollName(uuid, hash))
+  const unknown = rivals.filter((one) => !isAmong(one, compared)).map(({ read }) => read.record.draft.uuid)
   if (unknown.length > 0)
     desk.warn(
-      `NOT COMPARED: whether these people have second tickets in ${unknown.length} other exchanges of the election: ${quotedNames(unknown)}. To compare all at once, wait until their rolls are published, and give the registers of all exchanges after --register.`,
+      `NOT COMPARED: whether these people have second tickets in ${unknown.length} other exchanges of the election: ${quotedNames(unknown)}. A roll that is only published can still be replaced. When their rolls are accepted, run psephos roll sign for this roll with the registers of all exchanges after --register.`,
     )
+  return twice === undefined ? compared : []
+}
+
+/** Warns the signer of an election's roll who has not compared the people of all the exchanges that it comes from. */
+export async function warnOfUncomparedGroups(
+  client: Client,
+  uuid: string,
+  key: string,
+  desk: Pick<Desk, 'warn'>,
+): Promise<void> {
+  const all = orFail(await client.exchanges(orFail(await client.election(uuid))))
+  const held = all.filter(({ read }) => read.record.phase === 'tallied')
+  if (new Set(held.map(groupKey)).size < 2) return
+  const lines = await comparedLines(key)
+  if (lines.some((line) => held.every((one) => isAmong(one, line.split(' '))))) return
+  const uuids = held.map(({ read }) => read.record.draft.uuid)
+  desk.warn(
+    `NOT COMPARED: whether a person had tickets in more than one of the exchanges ${quotedNames(uuids)}, and so can vote twice. To compare, run psephos roll sign ${uuids[0]} ROLL --voters FILE --register FILE... with the roll of that exchange and the registers of all of them.`,
+  )
 }
 
 /** Names the people who have tickets in two groups; undefined if there are none. */

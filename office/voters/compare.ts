@@ -73,10 +73,12 @@ export function comparePeople(
   const weights = new Map(entries.map(({ credential, weight }) => [toHex(credential), weight]))
   const credentials = register.map((person) => toHex(person.credentialOf()))
   requireWhole(credentials, weights)
-  const find = finderOf(list)
+  const directory = new Directory(list)
+  const find = finderOf(list, directory)
   const found = new Map<Voter, string>()
   const strangers: string[] = []
   const reweighted: string[] = []
+  const borrowers: string[] = []
   for (const [i, person] of register.entries()) {
     const voter = find(person)
     if (voter === undefined || found.has(voter)) {
@@ -84,16 +86,34 @@ export function comparePeople(
       continue
     }
     found.set(voter, credentials[i]!)
+    if (hasBorrowedCell(person, voter, directory)) borrowers.push(labelOf(voter))
     if (voter.weight !== (exchange?.weight ?? weights.get(credentials[i]!))) reweighted.push(labelOf(voter))
   }
   const absent = list.filter((voter) => !found.has(voter))
   const missing = exchange === undefined ? absent.map(labelOf) : []
   if (strangers.length + missing.length + reweighted.length > 0)
     throw new PeopleDiffer({ strangers, missing, reweighted })
+  if (borrowers.length > 0)
+    throw new OfficeError(
+      'register-unfit',
+      `the register gives these people a number or an address that means another voter of your list: ${quotedNames(borrowers)}. That voter could not be struck off after voting on paper. Do not sign; ask for a corrected register`,
+    )
   return {
     voters: list.flatMap((voter) => (found.has(voter) ? [{ ...voter, credential: found.get(voter)! }] : [])),
     withoutTicket: absent.filter(({ weight }) => weight === exchange?.weight).map(labelOf),
   }
+}
+
+/** Whether the number or address in a line of a register is not the voter's own, but finds another voter. */
+function hasBorrowedCell(
+  { id = '', email = '' }: Person,
+  voter: Voter,
+  directory: Directory<Voter>,
+): boolean {
+  return [id, email].some(
+    (cell) =>
+      directory.find({ name: cell }) !== undefined && !personKey(voter).split('\n').includes(nameKey(cell)),
+  )
 }
 
 /** Fails unless the register has each credential of the roll once, and no other. */
@@ -107,9 +127,11 @@ function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, 
 }
 
 /** Returns a function that finds the voter that a line of a register means. Name, number and address must not contradict. */
-function finderOf(list: readonly Voter[]): (person: Person) => Voter | undefined {
+function finderOf(
+  list: readonly Voter[],
+  directory: Directory<Voter>,
+): (person: Person) => Voter | undefined {
   const exact = new Map(list.map((voter) => [personKey(voter), voter]))
-  const directory = new Directory(list)
   return (person) => {
     const found = exact.get(personKey(person)) ?? directory.find(person)
     return typeof found === 'object' && isSamePerson(person, found) ? found : undefined

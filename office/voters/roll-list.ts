@@ -70,9 +70,9 @@ export async function compareWithList(
   const others = place === undefined ? [] : await otherExchanges(place.client, place.record)
   const { own: registers, given } = splitRegisters(all, hash, others, list)
   const { voters: people, withoutTicket } = comparePeople(entries, registers.flat(), list, exchange)
-  const holders = exchange && { uuid, exchange, people }
-  if (holders !== undefined)
-    await requireOneGroupEach(holders, { others, given, list, signer, despiteExchange }, desk)
+  const holders = exchange && { uuid, hash, exchange, people }
+  const groups = { others, given, list, signer, despiteExchange }
+  const comparedRolls = holders === undefined ? [] : await requireOneGroupEach(holders, groups, desk)
   if (withoutTicket.length > 0)
     desk.warn(
       `${withoutTicket.length} voters of this weight have no ticket for this exchange: ${quotedNames(withoutTicket)}. Make sure that they are in another group, or did not enrol.`,
@@ -80,7 +80,7 @@ export async function compareWithList(
   if (signer !== undefined && record !== undefined) {
     const fingerprints = registers.map((register) => fingerprintOf(register, signer.pen))
     await fixRegisters(signer.key, record, hash, fingerprints, desk)
-    if (holders !== undefined) await noteHolders(signer, holders, hash)
+    if (holders !== undefined) await noteHolders(signer, holders, comparedRolls)
   }
   return { compared: 'people', people, registers }
 }

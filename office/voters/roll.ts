@@ -15,6 +15,7 @@ import {
 import type { Desk } from '../desk.ts'
 import { OfficeError, ofFile, orFail } from '../error.ts'
 import { requireExchanged } from '../exchange/compare.ts'
+import { warnOfUncomparedGroups } from '../exchange/groups.ts'
 import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import { namesOf } from '../names.ts'
@@ -156,8 +157,10 @@ async function requireRight(
     return false
   }
   const isExchanged = await requireExchanged(client, uuid, roll, options, desk)
-  if (isExchanged) desk.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
-  return isExchanged
+  if (!isExchanged) return false
+  desk.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
+  await warnOfUncomparedGroups(client, uuid, options.key, desk)
+  return true
 }
 
 function signedRoll(roll: RollFile, record: ElectionRecord): Omit<SignedRoll, 'compared' | 'isExchanged'> {

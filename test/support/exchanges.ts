@@ -69,6 +69,17 @@ export function openExchange(
 /** Casts the ballots of these voters in an open exchange. Trustees then shuffle and decrypt them. */
 export function holdExchange(
   chain: TestChain,
+  exchange: ElectionDraft,
+  voters: readonly ExchangingVoter[],
+): void {
+  castInExchange(chain, exchange, voters)
+  closeElection(chain, exchange.uuid)
+  decryptExchange(chain, exchange)
+}
+
+/** Casts the ballots of these voters in an open exchange. */
+export function castInExchange(
+  chain: TestChain,
   { uuid }: ElectionDraft,
   voters: readonly ExchangingVoter[],
 ): void {
@@ -81,7 +92,10 @@ export function holdExchange(
         return cast(createExchangeBallot(belenios, ticket, publicCredential(credential), random))
       }),
     )
-  closeElection(chain, uuid)
+}
+
+/** Lets the trustees shuffle and decrypt a closed exchange. */
+export function decryptExchange(chain: TestChain, { uuid }: ElectionDraft): void {
   for (const publish of [aShuffle, aLongDecryption])
     for (const name of TRUSTEES) for (const part of publish(chain, uuid, name)) extend(chain, [part])
 }

@@ -1,10 +1,17 @@
 /** The maker of the tickets names the same people in several groups, or sends a second register for a signed roll. */
 import { strict as assert } from 'node:assert'
+import { readFileSync, rmSync } from 'node:fs'
 import { toHex } from '../../../base/index.ts'
 import { compareCredentials, publicCredential, publicCredentialsJson } from '../../../election/index.ts'
 import { type ChainCommands, withChainCommands } from '../../support/chain-commands.ts'
-import { draftExchanges, exchangingVoters } from '../../support/exchanges.ts'
-import { recordOf } from '../../support/ledger-builders.ts'
+import {
+  castInExchange,
+  decryptExchange,
+  draftExchanges,
+  exchangingVoters,
+  holdExchange,
+} from '../../support/exchanges.ts'
+import { extend, recordOf } from '../../support/ledger-builders.ts'
 import { aTicketChain } from '../../support/ticket-builders.ts'
 import type { CommandRun } from '../cli/command-line.ts'
 
@@ -14,11 +21,13 @@ interface Groups extends ChainCommands {
   /** Writes a register that gives the two tickets of an exchange to these people. */
   register(exchange: number, ...names: readonly string[]): string
   isAccepted(exchange: number): boolean
+  /** Holds the exchanges of both groups. Returns a function that publishes and signs the election's roll. */
+  hold(): Promise<(does: 'publish' | 'sign', key: string) => Promise<CommandRun>>
 }
 
 function withGroups(use: (groups: Groups) => Promise<void>): Promise<void> {
   const chain = aTicketChain(4)
-  const { exchanges } = draftExchanges(chain, [{ weight: 1n, groups: 2 }])
+  const { election, exchanges } = draftExchanges(chain, [{ weight: 1n, groups: 2 }])
   return withChainCommands(chain, async (commands) => {
     const { run, write, key } = commands
     const [maker, second] = [await key('registrar 1'), await key('registrar 2')]
@@ -59,6 +68,15 @@ function withGroups(use: (groups: Groups) => Promise<void>): Promise<void> {
           `${i}.csv`,
           `name,credential\n${names.map((name, n) => `${name},${toHex(tickets[i]![n]!)}\n`).join('')}`,
         ),
+      hold: async () => {
+        extend(chain, [], exchanges[0]!.opensAt)
+        const [one, other] = [exchanges[0]!, exchanges[1]!]
+        castInExchange(chain, other, exchangingVoters(other, 2))
+        holdExchange(chain, one, exchangingVoters(one, 2))
+        decryptExchange(chain, other)
+        await run('roll', 'exchange', election.uuid, '--out', commands.path('out'))
+        return (does, by) => run('roll', does, election.uuid, commands.path('out/roll.json'), '--key', by)
+      },
       isAccepted: (i) => recordOf(chain, exchanges[i]!.uuid).roll !== undefined,
     })
   })
@@ -83,8 +101,42 @@ describe('a registrar who signs the rolls of exchanges', () => {
       const own = register(0, 'Ada', 'Ben')
       assert.match((await sign(0, own, register(1, 'Ada', 'Cy'))).stderr, /vote twice: "Ada"/)
       assert.ok(!isAccepted(0))
-      assert.doesNotMatch((await sign(0, own, register(1, 'Cy', 'Dora'))).stderr, /NOT COMPARED/)
+      const other = register(1, 'Cy', 'Dora')
+      for (const i of [1, 3]) await sign(i, other)
+      assert.doesNotMatch((await sign(0, own, other)).stderr, /NOT COMPARED/)
       assert.ok(isAccepted(0))
+    }))
+
+  it('is warned of rolls that are not accepted, because their maker can still replace them', () =>
+    withGroups(async ({ sign, register }) => {
+      const { stderr } = await sign(0, register(0, 'Ada', 'Ben'), register(1, 'Cy', 'Dora'))
+      assert.match(stderr, /NOT COMPARED: .* 2 other exchanges.*can still be replaced/)
+    }))
+
+  it('refuses a register that has the name of another voter as an address', () =>
+    withGroups(async ({ sign, register, write, isAccepted }) => {
+      const [, ada, ben] = readFileSync(register(0, 'Ada', 'Ben'), 'utf8').split('\n')
+      const withAddress = (cell: string): string =>
+        write('marked.csv', `name,credential,number,email\n${ada},1,\n${ben},Ben,${cell}\n`)
+      assert.match((await sign(0, withAddress('ADA'))).stderr, /register-unfit.*another voter.*"Ben"/s)
+      assert.ok(!isAccepted(0))
+      await sign(0, withAddress('ben@example.org'))
+      assert.ok(isAccepted(0))
+    }))
+
+  it("is warned at the election's roll until it has compared the accepted rolls of all groups", () =>
+    withGroups(async ({ sign, register, hold, path }) => {
+      const registers = [register(0, 'Ada', 'Ben'), register(1, 'Cy', 'Dora')]
+      await sign(0, registers[0]!)
+      await sign(1, registers[1]!)
+      const second = path('registrar 2.key')
+      rmSync(`${second}.people`, { recursive: true })
+      const roll = await hold()
+      assert.match((await roll('publish', second)).stderr, /NOT COMPARED: .*vote twice.*psephos roll sign/)
+      assert.equal((await sign(0, ...registers)).exitCode, 0)
+      const again = await roll('sign', second)
+      assert.equal(again.exitCode, 0)
+      assert.doesNotMatch(again.stderr, /NOT COMPARED/)
     }))
 
   it('keeps the first register of a roll, and is warned of needlessly small groups', () =>

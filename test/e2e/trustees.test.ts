@@ -195,7 +195,7 @@ async function waitForThreshold(town: Town, { homes }: Trustees, uuid: string): 
   )
   const text = (await psephos(['election', 'show', uuid, '--home', home])).stdout
   assert.match(text, /^waiting +waits for 1 more partial decryption of: Paper, Notary$/m)
-  assert.match(text, /^ *Notary +member 4 of the ceremony +partial decryption awaited$/m)
+  assert.match(text, /^ *outside trustee “Notary” +member 4 of the ceremony +partial decryption awaited$/m)
   // A busy machine may finalise nothing for some seconds, which a node tells first.
   const status = await until(
     'a node waits for nothing else',

@@ -131,6 +131,7 @@ export function aRankedElection(voters: readonly number[], onPaper: readonly num
   extend(chain, [...first.keys, rollChunksBy(chain, uuid, 'registrar 3', 513)[0]!])
   extend(chain, [...first.chunks, first.signatures[1]!])
   extend(chain, rollChunksBy(chain, uuid, 'registrar 3', 1))
+  extend(chain, [rollSignatureBy(chain, uuid, 'registrar 2', 1)])
   extend(chain, rollChunksBy(chain, uuid, 'registrar 1', 4))
   extend(
     chain,

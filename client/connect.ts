@@ -1,4 +1,5 @@
 /** Sets up a client. Commands, trustees, programs and pages all do it with {@link connect}. */
+
 import { randomBytes } from '@noble/hashes/utils.js'
 import { createEitherTransport, createLibp2pTransport, type Fetch, type Transport } from '../network/index.ts'
 import type { Database } from '../storage/index.ts'
@@ -8,6 +9,7 @@ import { openLightStore } from './light/store.ts'
 import type { ClientDependencies, ClientOptions } from './options.ts'
 import { createPeers } from './peers.ts'
 import { readGenesis } from './questions/offices.ts'
+import { validatorAddresses } from './validator-addresses.ts'
 import type { VotingReader } from './voting/cast.ts'
 import { databaseShelf, keptBallots, memoryShelf } from './voting/kept.ts'
 
@@ -72,7 +74,7 @@ export function createReader(options: ClientOptions, dependencies: ClientDepende
   const { transport, shelf = memoryShelf(), onWarning, now, setTimer } = dependencies
   const more = async (): Promise<readonly string[]> => {
     const genesis = await readGenesis(reader).catch(() => undefined)
-    const addresses = genesis?.next.validators.flatMap((validator) => validator.addresses) ?? []
+    const addresses = validatorAddresses(genesis?.next.validators ?? [])
     return addresses.filter((address) => canDial?.(address))
   }
   const peers = createPeers(options.peers, transport, onWarning, {

@@ -1,4 +1,5 @@
 /** The methods of `psephos/client`, on any platform. Its entries are `programs.ts` and `pages.ts`. */
+
 import { randomBytes } from '@noble/hashes/utils.js'
 import { equalBytes, fromHex, toHex } from '../base/index.ts'
 import { exchangeIn, exchangesAmong } from '../election/any/index.ts'
@@ -31,6 +32,7 @@ import { readPoll, readResult } from './questions/results.ts'
 import { shownQuestion } from './questions/shown.ts'
 import { readElection } from './reads.ts'
 import type { CertifiedElection, ReceiptContent, Trust } from './types.ts'
+import { validatorAddresses } from './validator-addresses.ts'
 import { resumeBallot } from './voting/cast.ts'
 import { credentialOf, prepareBallot } from './voting/prepare.ts'
 import { verifyReceipt } from './voting/receipt.ts'
@@ -230,7 +232,7 @@ type Session = Awaited<ReturnType<typeof openSession>>
 async function openSession(options: OpenOptions, { canDial, openDatabase, dials, ...platform }: Platform) {
   const { peers, store, trustingPeriodMs, onWarning, fetch: send } = options
   const trust = trustIn(options)
-  const named = peers ?? trust.genesis.validators.flatMap(({ addresses }) => addresses)
+  const named = peers ?? validatorAddresses(trust.genesis.validators)
   const dialled = named.filter(canDial)
   if (dialled.length === 0)
     throw new PsephosError(

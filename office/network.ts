@@ -1,7 +1,7 @@
 /** Connections to a network, which options name by a node's home, or by the genesis file and peers. */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client, ClientDependencies, ClientOptions, Trust } from '../client/index.ts'
-import { clientOf, connect, createClientTransport } from '../client/index.ts'
+import { clientOf, connect, createClientTransport, validatorAddresses } from '../client/index.ts'
 import type { Genesis } from '../ledger/index.ts'
 import type { Transport } from '../network/index.ts'
 import { isWebSocket, withoutWebSockets } from '../network/multiaddrs.ts'
@@ -123,9 +123,7 @@ async function ownAddresses(
     .map((address) => (address.includes('/p2p/') ? address : `${address}/p2p/${name}`))
 }
 
-/** Lists the first address of each validator, then the second ones and so on, so that the first peers asked are different validators. */
-export function genesisPeers(genesis: Genesis): readonly string[] {
-  const lists = genesis.validators.map(({ addresses }) => withoutWebSockets(addresses))
-  const most = Math.max(0, ...lists.map(({ length }) => length))
-  return Array.from({ length: most }, (_, i) => lists.flatMap((addresses) => addresses[i] ?? [])).flat()
+/** Lists the validators' addresses that commands can dial, in the order in which they are asked. */
+export function genesisPeers({ validators }: Genesis): readonly string[] {
+  return validatorAddresses(validators.map(({ addresses }) => ({ addresses: withoutWebSockets(addresses) })))
 }

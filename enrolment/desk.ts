@@ -2,7 +2,7 @@
  * An enrolment desk: a registrar's service at which voters log in to get onto a roll. It sends people to the identity provider, checks the entries of their devices, and
  * keeps them as evidence for the other registrars. `server.ts` has its addresses.
  */
-import { Budget, toHex } from '../base/index.ts'
+import { Budget, RecentMap, toHex } from '../base/index.ts'
 import {
   type DeskKey,
   type DeskNotice,
@@ -71,6 +71,8 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
 
 export class EnrolmentDesk {
   readonly #parts: DeskParts
+  /** The log-ins that have been charged to their person. Another desk sees them all, and could send one again and again. */
+  readonly #charged = new RecentMap<true>(PERSONS_REMEMBERED)
   readonly #ofPersons = new Budget({
     perSecond: PERSON_PER_HOUR / 3600,
     burst: PERSON_BURST,
@@ -157,14 +159,16 @@ export class EnrolmentDesk {
     const { place } = person
     if (!book.has(place, nonce, at)) {
       const isFromElsewhere = client !== clientId
+      const logIn = `${place} ${client} ${nonce} ${at}`
       // Another desk can use up its own share only, and the person then learns that another entry may stand.
-      if (!this.#ofPersons.take(`${place} ${client}`, 1, now()))
+      if (!this.#charged.has(logIn) && !this.#ofPersons.take(`${place} ${client}`, 1, now()))
         throw isFromElsewhere && book.standing(place) !== undefined
           ? new RefusedEntry(
               'log-in-used',
               'too many entries of this person came through that desk; log in through another one',
             )
           : new RefusedEntry('busy', 'there were too many entries from this person; try again in an hour')
+      this.#charged.set(logIn, true)
       const tickets = check.tickets(identified)
       if (!tickets.ok) throw RefusedEntry.of(tickets.error)
       const kept = { ...entry, tickets: withoutOthers(entry.tickets, tickets.value) }

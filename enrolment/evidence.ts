@@ -50,7 +50,7 @@ const HEAD: z.ZodType<EvidenceHead> = z.object({
     ...{ publicKey: z.string(), registrar: z.string() },
     ...{ until: z.number(), signature: z.string() },
   }),
-  providerKeys: z.array(z.looseObject({ kty: z.string() })),
+  providerKeys: z.array(z.looseObject({ kty: z.string(), kid: z.string().exactOptional() })),
 })
 const TAIL = z.object({ entries: z.int(), signature: z.string() })
 
@@ -106,7 +106,7 @@ export async function* readEntries(path: string): AsyncGenerator<Kept> {
     if (head === undefined) head = parseHead(path, text)
     if (waiting !== undefined) {
       // Only the last line is no entry, so each line waits for the next one.
-      if (entries > 0) yield jsonOf(path, waiting) as Kept
+      if (entries > 0) yield keptIn(path, waiting)
       hash.update(`${waiting}\n`)
       entries++
     }
@@ -149,6 +149,12 @@ async function* linesOf(path: string): AsyncGenerator<string> {
   } finally {
     input.destroy()
   }
+}
+
+function keptIn(path: string, text: string): Kept {
+  const kept = jsonOf(path, text)
+  if (typeof kept !== 'object' || kept === null) throw invalid(path, 'has a line that is no entry')
+  return kept as Kept
 }
 
 function jsonOf(path: string, text: string): unknown {

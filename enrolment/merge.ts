@@ -109,9 +109,16 @@ export async function mergeEvidence(
   faults.push(...conflicts)
   for (const [file, { registrar }] of heads.entries()) faults.push(...missingIn(file, registrar, standing))
   return {
-    ...{ terms, electionName: heads[0]!.electionName, desks: heads.map(({ registrar }) => registrar) },
+    ...{ terms, electionName: commonName(heads), desks: heads.map(({ registrar }) => registrar) },
     ...{ people, rolls: rollsOf(terms, standing), enrolled: standing.length, faults },
   }
+}
+
+/** Returns the name of the election that most files give. */
+function commonName(heads: readonly EvidenceHead[]): string {
+  const names = heads.map(({ electionName }) => electionName)
+  const times = (name: string): number => names.filter((other) => other === name).length
+  return names.toSorted((one, other) => times(other) - times(one))[0]!
 }
 
 /** Returns the entry, or why it does not count. An entry that several desks have is verified once. */

@@ -170,6 +170,17 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
     assert.equal((await fetch(`${site[0]}entries`, { method: 'POST', body })).status, 409)
   })
 
+  it('is not locked out of an honest desk by an earlier entry that the cheating desk sends there again and again', async () => {
+    const first = anOpenEntry(place)
+    const token = await logIn(first, 0)
+    assert.deepEqual([await enrol(0, first, token), await enrol(0)], ['enrolled', 'enrolled'])
+    const body = JSON.stringify(first.with(token))
+    for (let i = 0; i < 11; i++)
+      for (const desk of site.slice(0, 2))
+        await (await fetch(`${desk}entries`, { method: 'POST', body })).text()
+    assert.equal(await enrol(0), 'enrolled')
+  })
+
   it('is not kept out by a desk that always refuses', async () => {
     isRefusing = true
     assert.deepEqual([await enrol(0), await enrol(1)], ['unconfirmed', 'enrolled'])

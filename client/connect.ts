@@ -55,7 +55,8 @@ export async function connect(
     }
     transport = await createTransport(trust.networkId, send)
     await transport.start()
-    return { reader: createReader(options, { ...dependencies, ...stores, transport }), transport, close }
+    const reader = createReader(options, { timeOfDay: Date.now, ...dependencies, ...stores, transport })
+    return { reader, transport, close }
   } catch (error) {
     await close().catch(() => undefined)
     throw error

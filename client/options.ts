@@ -33,8 +33,10 @@ export interface ClientDependencies {
   readonly sleep?: ((ms: number) => Promise<void>) | undefined
   /** Sets the timers that end the wait for a slow peer. Default: the system's. */
   readonly setTimer?: SetTimer | undefined
-  /** Milliseconds since 1970, used to refuse heads from the future. Without it, nothing depends on the time of day. */
+  /** Milliseconds since 1970, used to refuse heads from the future. Without it, no head is refused for its time. */
   readonly wallClock?: (() => number) | undefined
+  /** Stands in for `wallClock`, but only to tell whether a head is fresh. `connect` uses the system's by default. */
+  readonly timeOfDay?: (() => number) | undefined
   /** Stores trusted heads. Default: in memory, starting from the genesis. */
   readonly store?: LightStore | undefined
   /** Stores signed ballots until they are final. Default: in memory. */

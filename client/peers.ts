@@ -50,8 +50,8 @@ export interface Peers {
   greet(count: number): void
   /** Never asks this peer again. */
   leaveOut(peer: PeerName, detail: string): void
-  /** Discards this peer's answer to the current question, because the peer did not send what is needed to verify it. */
-  doubt(peer: PeerName, detail: string): void
+  /** Discards this peer's answer to the current question, because the peer did not send what is needed to verify it. Returns the undo. */
+  doubt(peer: PeerName, detail: string): () => void
   /** Waits for a short answer of one peer on behalf of another. Rejects after the grace; the request goes on. */
   promptly<T>(answer: Promise<T>): Promise<T>
 }
@@ -89,12 +89,12 @@ export function createPeers(
 ): Peers {
   const entries: Entry[] = [...new Set(addresses)].slice(0, ADDRESSES_MAX).map((address) => ({ address }))
   const left = new Map<PeerName, string>()
-  const doubted = new Map<PeerName, string>()
+  const doubted = new Map<PeerName, Set<string>>()
   const inTurn = fewAtOnce()
   let turn = 0
   let hasLearned = false
   let isLearning = false
-  /** How long the first credible answer to the latest question took, which shows the speed of the line. */
+  /** How long the answer took that settled the latest question, which shows the speed of the line. */
   let paceMs = 0
   const wasLate = ({ lateAt }: Entry): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
 
@@ -190,13 +190,16 @@ export function createPeers(
     const waiting = inOrder(question.askedLast)
     const { settles = (values) => values.length > 0 } = question
     const found = (): Answers<T> => summary([...outcomes.values()], left, doubted)
+    const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
+    const askedAt = new Map<Entry, number>()
+    /** How long the answer took that settled the question. Other answers say nothing about who is late. */
     let firstMs: number | undefined
     const late = await race({
       waiting,
       setTimer,
       isSerial: 'read' in question,
       missing: () => (found().unknownVersion === undefined ? enough - found().answers.length : 0),
-      isSettled: () => settles(found().answers.map(({ value }) => value)),
+      isSettled,
       graceMs: (entry) => (wasLate(entry) ? SHORT_GRACE_MS : GRACE_MS) + 2 * (firstMs ?? 0),
       learn: async () => {
         const learned = await learn()
@@ -205,6 +208,7 @@ export function createPeers(
       },
       run: async (entry, stop, onArrival) => {
         const since = now()
+        askedAt.set(entry, since)
         outcomes.set(entry, undefined)
         const signal = either(stop, question.signal)
         const outcome = await askOne(entry, { ...question, signal }, asked, onArrival)
@@ -212,17 +216,17 @@ export function createPeers(
         outcomes.set(entry, outcome)
         entry.isSilent = outcome.kind === 'silent'
         if (entry.isSilent && now() - since > GRACE_MS) entry.lateAt = now()
-        if (outcome.kind !== 'answer' || firstMs !== undefined) return
+        if (outcome.kind !== 'answer' || firstMs !== undefined || !isSettled()) return
         firstMs = now() - since
         if (!('read' in question)) paceMs = firstMs
       },
     })
     for (const entry of late) {
-      entry.lateAt = now()
+      if (firstMs !== undefined && now() - askedAt.get(entry)! > firstMs) entry.lateAt = now()
       if (outcomes.get(entry) === undefined)
         outcomes.set(entry, { kind: 'silent', fault: { peer: entry.name ?? entry.address, detail: LATE } })
     }
-    for (const entry of entries) if (doubted.has(entry.name ?? '')) entry.isSilent = true
+    for (const entry of entries) if (doubted.get(entry.name ?? '')?.size) entry.isSilent = true
     return found()
   }
 
@@ -236,14 +240,20 @@ export function createPeers(
     for (const entry of entries.slice(0, count)) reach(entry).catch(() => undefined)
   }
 
-  return { ask, greet, leaveOut, promptly, doubt: (peer, detail) => void doubted.set(peer, detail) }
+  const doubt = (peer: PeerName, detail: string): (() => void) => {
+    const details = doubted.get(peer) ?? new Set()
+    doubted.set(peer, details.add(detail))
+    return () => details.delete(detail)
+  }
+
+  return { ask, greet, leaveOut, promptly, doubt }
 }
 
 /** Sorts the outcomes so far. An answer does not count if its peer was found at fault afterwards. */
 function summary<T>(
   outcomes: readonly (Outcome<T> | undefined)[],
   left: ReadonlyMap<PeerName, string>,
-  doubted: ReadonlyMap<PeerName, string>,
+  doubted: ReadonlyMap<PeerName, ReadonlySet<string>>,
 ): Answers<T> {
   const [answers, lies, silent]: [Answer<T>[], Fault[], Fault[]] = [[], [], []]
   for (const outcome of outcomes) {
@@ -253,8 +263,9 @@ function summary<T>(
     if (outcome?.kind === 'silent') silent.push(outcome.fault)
     if (outcome?.kind !== 'answer') continue
     const { peer, value } = outcome
+    const [doubt] = doubted.get(peer) ?? []
     if (left.has(peer)) lies.push({ peer, detail: left.get(peer)! })
-    else if (doubted.has(peer)) silent.push({ peer, detail: doubted.get(peer)! })
+    else if (doubt !== undefined) silent.push({ peer, detail: doubt })
     else answers.push({ peer, value })
   }
   return { answers, lies, silent }

@@ -108,12 +108,21 @@ export async function checkProof<P, T>(
   return value.ok ? ok({ head: head.value, value: value.value, proof: proof.value }) : value
 }
 
+/** Asks for `enough` certified answers. Slow peers are given up only for an answer with a fresh head. */
+export function askCertified<T extends Proved<unknown>>(
+  { peers, light }: Reader,
+  question: Question<T>,
+  enough: number,
+): Promise<Answers<T>> {
+  return peers.ask({ ...question, settles: light.settlesIfFresh<T>(({ head }) => head) }, enough)
+}
+
 /** Asks two peers and returns the answer with the newer head. */
 export async function askNewest<T extends Proved<unknown>>(
   reader: Reader,
   question: Question<T>,
 ): Promise<T> {
-  const found = await reader.peers.ask(question, READ_PEERS)
+  const found = await askCertified(reader, question, READ_PEERS)
   const [best] = credible(reader, found).sort((a, b) => b.head.header.height - a.head.header.height)
   return best!
 }
@@ -205,7 +214,8 @@ export async function readFinal(
     ...ballotCheck(question),
     matters: ({ onBoard }) => onBoard !== undefined,
   }
-  const found = await reader.peers.ask(
+  const found = await askCertified(
+    reader,
     { ...provedQuestion(reader, 'ballot', encodeBallotRequest(question), check), ...how },
     1,
   )

@@ -80,7 +80,12 @@ export class LightClient {
     this.#store = dependencies.store ?? memoryLightStore(trust)
     this.#peers = peers
     this.#staleAfterMs = Math.max(STALE_AFTER_MS, 3 * trust.genesis.parameters.heartbeatMs)
-    this.#witnesses = createWitnesses(this.#store, peers, (peer, known) => this.#show(peer, known))
+    this.#witnesses = createWitnesses(
+      this.#store,
+      peers,
+      (peer, known) => this.#show(peer, known),
+      () => this.#freshFrom(),
+    )
   }
 
   /** The newest trusted head. Before the first {@link sync}, this is the genesis at height 0, or the head in the store. */
@@ -91,6 +96,23 @@ export class LightClient {
   /** The way from the genesis to a verified head, for receipts. */
   way(head: SignedHead): Way {
     return wayTo(head, this.#store, this.#options.trust)
+  }
+
+  /**
+   * The rule for a certified read that begins now: only a fresh head settles it. An old one is a valid answer too, but
+   * the client goes on waiting for other peers. So a wrong clock or a standstill costs time, and no answer.
+   */
+  settlesIfFresh<T>(headOf: (answer: T) => Pick<SignedHead, 'header'>): (answers: readonly T[]) => boolean {
+    const from = this.#freshFrom()
+    return (answers) => answers.some((answer) => headOf(answer).header.time >= from)
+  }
+
+  /** The earliest time of a fresh head: a heartbeat and a dead proposer's round before the clock and the highest head. */
+  #freshFrom(): number {
+    const { wallClock, timeOfDay } = this.#dependencies
+    const { heartbeatMs, roundTimeoutMs } = this.#options.trust.genesis.parameters
+    const now = Math.max((wallClock ?? timeOfDay)?.() ?? 0, this.head().time, this.#witnesses.latest())
+    return now - heartbeatMs - roundTimeoutMs
   }
 
   /** The proof of a fork, if one was found. */
@@ -111,6 +133,7 @@ export class LightClient {
     const request = { from: trusted.height, to: 0 }
     const question: Question<Shown> = {
       ...lightQuestion(request, signal),
+      settles: this.settlesIfFresh(({ target }) => target),
       check: async (chunks, peer) => {
         this.#count(chunks)
         const answer = lightBlocksOf(chunks, request)

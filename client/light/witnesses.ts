@@ -23,6 +23,8 @@ export interface Witnesses {
   compare(known: SignedHeader, peer: PeerName): Promise<Result<void, Refusal>>
   /** Begins the comparison that {@link hold} is likely to need for the next head of this peer. Returns at once and never fails. */
   expect(peer: PeerName): void
+  /** The time of the highest head that was verified. */
+  latest(): number
 }
 
 interface Seen {
@@ -35,6 +37,7 @@ export function createWitnesses(
   store: LightStore,
   peers: Pick<Peers, 'leaveOut' | 'doubt' | 'promptly'>,
   show: (peer: PeerName, known: SignedHeader) => Promise<Result<SignedHeader, Refusal>>,
+  freshFrom: () => number,
 ): Witnesses {
   /** The first head that was seen at each height. The lowest ones are dropped first. */
   const seen = new Map<number, Seen>()
@@ -42,7 +45,9 @@ export function createWitnesses(
   const newest = new Map<PeerName, SignedHeader>()
   /** Which blocks peers have shown, by peer and block id. An honest peer's blocks never change, so it is not asked for them again. */
   const shown = new Set<string>()
+  let latest = 0
   const remember = (head: SignedHeader, peer: PeerName): void => {
+    latest = Math.max(latest, head.header.time)
     if (shown.size >= HEADS_REMEMBERED) shown.delete(shown.values().next().value!)
     shown.add(`${peer} ${head.id}`)
   }
@@ -99,17 +104,24 @@ export function createWitnesses(
     const other = highestOfOthers(peer)
     if (other === undefined || other.head.header.height === height) return ok(undefined)
     if (other.head.header.height < height) return compare(other.head, peer)
+    const detail = `has a block of height ${other.head.header.height} and does not show that of ${height}`
+    const isFresh = head.header.time >= freshFrom()
+    const comparison = compare(head, other.peer)
     try {
-      const same = await peers.promptly(compare(head, other.peer))
+      const same = await peers.promptly(comparison).catch(async (error: unknown) => {
+        if (isFresh) throw error
+        // An old head gives no right to hurry the other peer. Its answers may be forged, so they wait until it replies.
+        const undo = peers.doubt(other.peer, detail)
+        const late = await comparison
+        undo()
+        return late
+      })
       if (!same.ok) peers.leaveOut(other.peer, same.error.detail)
     } catch {
       // Ask this peer again only after it has shown a new head, so that a silent peer delays the client only
       // once.
       newest.delete(other.peer)
-      peers.doubt(
-        other.peer,
-        `has a block of height ${other.head.header.height} and does not show that of ${height}`,
-      )
+      peers.doubt(other.peer, detail)
     }
     return ok(undefined)
   }
@@ -125,5 +137,5 @@ export function createWitnesses(
     )
   }
 
-  return { hold, compare, expect }
+  return { hold, compare, expect, latest: () => latest }
 }

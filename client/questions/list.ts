@@ -17,7 +17,7 @@ import {
   WHOLE_LIST_MAX,
 } from '../limits.ts'
 import type { Peers, Question } from '../peers.ts'
-import { askNewest, checkProof, credible, type Proved, type Reader } from '../reads.ts'
+import { askCertified, askNewest, checkProof, credible, type Proved, type Reader } from '../reads.ts'
 
 interface Entry {
   readonly place: number
@@ -74,7 +74,7 @@ async function askForLive(reader: Reader, long: LongList): Promise<readonly Entr
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
     let reached = 0
     const question = { ...pieceQuestion(reader, LIVE_FROM + from), onAsk: () => void reached++ }
-    const answered = await reader.peers.ask(question, READ_PEERS)
+    const answered = await askCertified(reader, question, READ_PEERS)
     if (answered.answers.length < Math.min(READ_PEERS, reached)) return undefined
     const oldestFirst = credible(reader, answered).sort((a, b) => a.head.header.height - b.head.header.height)
     from = Number.POSITIVE_INFINITY

@@ -114,7 +114,14 @@ export async function startAloneOn(shown: Shown, name: string, options: AloneOpt
   const random = seededRandom(`${name}, start ${start}`)
   const client = createClient(
     { trust: { genesis, networkId }, peers, rotates: true, overlap: 'quorum' },
-    { transport, random, now: () => clock.now(), sleep: (ms) => sleep(clock, ms), setTimer: clock.setTimer },
+    {
+      transport,
+      random,
+      now: () => clock.now(),
+      sleep: (ms) => sleep(clock, ms),
+      setTimer: clock.setTimer,
+      timeOfDay: () => clock.now(),
+    },
   )
   const startVerifier = () => createInlineVerifier({ clock })
   const mixer = createInlineMixer(`${name}, start ${start}`)

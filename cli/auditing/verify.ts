@@ -1,8 +1,10 @@
 /** `psephos verify UUID` and `psephos compare A.bel B.bel`. */
 import { toHex } from '../../base/index.ts'
+import { hasPaperBallots, recordFigures } from '../../client/index.ts'
 import type { AuditReport } from '../../election/audit/index.ts'
 import { compareArchives } from '../../election/index.ts'
 import { withFile } from '../../office/audit/file-source.ts'
+import { resultsJson } from '../../office/audit/results.ts'
 import { auditText } from '../../office/audit/timed-audit.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../office/audit/verify.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
@@ -14,7 +16,8 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
   const { certified, genesis, urn, audit, problem } = await verifyElection(uuid, options, context)
   const { height, time, record } = certified
   const { phase, board } = record
-  context.say(await auditText(audit))
+  const hasPaper = hasPaperBallots(recordFigures(record))
+  context.say(await auditText(audit, hasPaper))
   if (problem === undefined)
     context.say(
       `\n${verifiedText(audit.report)}. No peer had to be trusted.`,
@@ -26,6 +29,7 @@ export async function runVerify(uuid: string, options: VerifyOptions, context: C
     )
   context.end({
     ...audit.summary,
+    ...(hasPaper && audit.summary.results && { results: await resultsJson(audit.report.outcomes, true) }),
     ok: problem === undefined,
     phase,
     height,

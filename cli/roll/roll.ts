@@ -3,6 +3,7 @@ import { toHex } from '../../base/index.ts'
 import { MIN_BATCH_TICKETS, undecidedStrikes } from '../../ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import { custodyText } from '../../office/records/custody.ts'
+import { votersAre } from '../../office/records/paper-text.ts'
 import type { CheckedRoll, RollCheckOptions, SignedRoll, SigningOptions } from '../../office/voters/roll.ts'
 import { checkRoll, publishRollFile, signRollFile } from '../../office/voters/roll.ts'
 import { type StrikeOptions, strikeVoters } from '../../office/voters/strike.ts'
@@ -120,7 +121,7 @@ export async function runStrike(
   const { waiting = 0, absent = 0 } = record.tickets ?? {}
   const undecided = undecidedStrikes(record)
   context.say(
-    `\n${lists === 0 ? 'You had already struck off all of them.' : 'Done, and final.'} In all, ${struck} voters are struck off now; ${withdrawn} of them had cast a ballot.`,
+    `\n${lists === 0 ? 'You had already struck off all of them.' : 'Done, and final.'} In all, ${votersAre(struck)} struck off now; ${withdrawn} of them had cast a ballot.`,
     ...(waiting === 0
       ? []
       : [

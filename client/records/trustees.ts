@@ -160,6 +160,8 @@ export function thresholdText({ record, ceremony }: ElectionWithCeremony, office
     ),
   )
   if (trustees.length === 0) return mandatory
+  if (ceremony.members.length === 1)
+    return mandatoryTrustees.length === 0 ? 'the only trustee' : `${mandatory} with the only other trustee`
   const any = `any ${trusteeThreshold} of ${ceremony.members.length}`
   return mandatoryTrustees.length === 0 ? `${any} trustees` : `${mandatory} with ${any} others`
 }

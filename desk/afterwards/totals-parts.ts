@@ -7,6 +7,7 @@ import {
   doubtsAbout,
   fateOf,
   lastTotals,
+  revealsVotes,
 } from '../../office/records/paper-standing.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -52,6 +53,7 @@ export function signing(
   const doubts = doubtsAbout(record, totals)
   return html`<p>${t.same}</p>${totalsHtml(texts, record, totals)}
 ${doubts.length === 0 ? undefined : html`<div class="panel"><p>${t.doubtful}</p><ul>${doubts.map((doubt) => html`<li>${doubtText(texts, record, totals, doubt)}</li>`)}</ul></div>`}
+${revealsVotes(totals) ? html`<p class="panel">${t.revealing}</p>` : undefined}
 ${lastTotals(record, registrar) === undefined ? undefined : html`<p>${t.replaces}</p>`}
 ${othersAgreedHtml(texts, record, totals)}
 ${form(

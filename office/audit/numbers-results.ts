@@ -22,16 +22,19 @@ export interface NumbersResult {
   readonly exchanged?: number
   readonly method?: Method
   readonly winners?: readonly string[]
+  /** People also voted on paper, so `winners` are not those of the election. */
+  readonly lacksPaperBallots?: true
 }
 
-/** Explains the count of rankings or grades. */
-export function numbersText(question: NumbersQuestion, ballots: Numbers): string {
-  const text = partsText(explainNumbers(question, ballots, PLAIN_ENGLISH))
+/** Explains the count of rankings or grades. `hasPaper`: whether people also voted on paper, if that is known. */
+export function numbersText(question: NumbersQuestion, ballots: Numbers, hasPaper?: boolean): string {
+  const text = partsText(explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper))
+  if (hasPaper !== undefined) return text
   // An archive does not say whether people voted on paper.
   return exchangeIn([question]) === undefined ? `${text}\n\n${PLAIN_ENGLISH.texts.paperUnknown}` : text
 }
 
-export function numbersJson(question: NumbersQuestion, votes: Numbers): NumbersResult {
+export function numbersJson(question: NumbersQuestion, votes: Numbers, hasPaper = false): NumbersResult {
   if (exchangeIn([question]) !== undefined) return { exchanged: votes.length }
   const ballots = { all: votes.length, blank: blankIn(votes) }
   const counted = countNumbers(question, votes)
@@ -41,5 +44,6 @@ export function numbersJson(question: NumbersQuestion, votes: Numbers): NumbersR
     ballots: { ...ballots, valid, invalid: invalid.length },
     method: counted.method,
     winners: winners.map((answer) => question.answers[answer]!),
+    ...(hasPaper && { lacksPaperBallots: true }),
   }
 }

@@ -4,16 +4,16 @@ import { resultTable } from '../result-table.ts'
 import { indent, toInteger } from '../text.ts'
 import type { NumbersResult } from './numbers-results.ts'
 
-/** Formats the votes for each question that has some. */
-export async function resultsText(outcomes: readonly QuestionOutcome[]): Promise<string> {
-  return (await Promise.all(outcomes.map(outcomeText))).join('\n\n')
+/** Formats the votes for each question that has some. `hasPaper`: whether people also voted on paper, if known. */
+export async function resultsText(outcomes: readonly QuestionOutcome[], hasPaper?: boolean): Promise<string> {
+  return (await Promise.all(outcomes.map((outcome) => outcomeText(outcome, hasPaper)))).join('\n\n')
 }
 
-async function outcomeText({ type, question, votes }: QuestionOutcome): Promise<string> {
+async function outcomeText({ type, question, votes }: QuestionOutcome, hasPaper?: boolean): Promise<string> {
   if (votes === undefined) return question.question
   if (type === 'NonHomomorphic') {
     const { numbersText } = await import('./numbers-results.ts')
-    return `${question.question}\n\n${indent(numbersText(question, votes))}`
+    return `${question.question}\n\n${indent(numbersText(question, votes, hasPaper))}`
   }
   return resultTable([question], [type === 'Lists' ? votes.flat() : votes])
 }
@@ -26,14 +26,17 @@ export interface QuestionResult extends NumbersResult {
   readonly votes?: readonly unknown[]
 }
 
-export function resultsJson(outcomes: readonly QuestionOutcome[]): Promise<readonly QuestionResult[]> {
+export function resultsJson(
+  outcomes: readonly QuestionOutcome[],
+  hasPaper?: boolean,
+): Promise<readonly QuestionResult[]> {
   return Promise.all(
     outcomes.map(async ({ type, question, votes }): Promise<QuestionResult> => {
       const asked = { type, question: question.question, answers: question.answers }
       if (votes === undefined) return asked
       if (type === 'NonHomomorphic') {
         const { numbersJson } = await import('./numbers-results.ts')
-        return { ...asked, ...numbersJson(question, votes) }
+        return { ...asked, ...numbersJson(question, votes, hasPaper) }
       }
       if (type === 'Lists') return { ...asked, votes: votes.map((row) => row.map(toInteger)) }
       return { ...asked, votes: votes.map(toInteger) }

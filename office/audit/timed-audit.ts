@@ -76,13 +76,14 @@ export async function timedAudit(
 
 const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
 
-export async function auditText({ report, summary }: TimedAudit): Promise<string> {
+/** `hasPaper`: whether people also voted on paper. An archive alone does not say that. */
+export async function auditText({ report, summary }: TimedAudit, hasPaper?: boolean): Promise<string> {
   const { ok, result, counted } = report
   return [
     `${report.name} (${report.election})`,
     checksTable(report.checks),
     ...notesOf(report.checks),
-    ...(result !== undefined && ok ? [await resultsText(report.outcomes)] : []),
+    ...(result !== undefined && ok ? [await resultsText(report.outcomes, hasPaper)] : []),
     `${ok ? 'All checks passed' : 'NOT SOUND'}: ${count(report.ballots, 'ballot')}, ${counted} counted${
       result === undefined ? ', no result yet' : ''
     }; ${summary.seconds} s, ${summary.ballotsPerSecond} ballots/s`,

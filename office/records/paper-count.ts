@@ -13,7 +13,7 @@ import { nameOf } from '../names.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
 import { readStructured } from '../reading/structured.ts'
 import { sendAndWait } from '../transact.ts'
-import { areSameTotals, type Fate, fateOf, lastTotals } from './paper-standing.ts'
+import { areSameTotals, type Fate, fateOf, lastTotals, revealsVotes } from './paper-standing.ts'
 
 const COUNT = z
   .int({ error: ({ input }) => `${JSON.stringify(input)} is not a whole number, written with digits only` })
@@ -55,6 +55,9 @@ export async function statePaperCount(
   return statePaperTotals(uuid, totals, options, desk)
 }
 
+const REVEALING =
+  'These totals will be public, and they show how the people on paper voted: there is only one paper ballot, or all have the same answer.'
+
 /** States totals, unless this registrar's last statement is the same and was not overruled. */
 export function statePaperTotals(
   uuid: string,
@@ -88,6 +91,7 @@ export function statePaperTotals(
             ...countLines(record, agreed),
           ]),
     ]
+    if (revealsVotes(totals)) desk.warn(REVEALING)
     if (!(await desk.confirms(understood)))
       throw new OfficeError('not-confirmed', 'no count was stated; correct the totals, then state them again')
     const number = (last?.number ?? 0) + 1
@@ -103,6 +107,8 @@ function countLines({ draft }: ElectionRecord, { counts }: PaperTotals): readonl
   return draft.questions.flatMap((question, i) => [
     `  ${question.question}`,
     ...choiceNames(question, '(blank)').map((answer, k) => `    ${answer}: ${counts[i]?.[k] ?? 'missing'}`),
-    ...(isNumbers(question) ? ['    not part of this count: psephos count counts rankings and grades'] : []),
+    ...(isNumbers(question)
+      ? ['    not part of this count: rankings and grades on paper are counted by hand']
+      : []),
   ])
 }

@@ -69,6 +69,15 @@ export function paperStanding(record: ElectionRecord): PaperStanding {
   }
 }
 
+/** Whether totals show how each voter on paper has voted: there is one ballot, or all have the same answer to a question. */
+export function revealsVotes({ ballots, counts }: PaperTotals): boolean {
+  const reveals = (row: readonly bigint[]): boolean => {
+    const chosen = row.filter((count) => count > 0n)
+    return chosen.length === 1 || chosen.includes(BigInt(ballots)) || (ballots === 1 && row.length > 0)
+  }
+  return counts.some(reveals)
+}
+
 /** What may be wrong with totals. `question` counts from 0. */
 export type Doubt =
   /** The network refuses them, because so many ballots cannot give so many votes. */

@@ -34,15 +34,20 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis): ob
   }
 }
 
+/** `1 voter is`, or `2 voters are`. */
+export function votersAre(voters: number): string {
+  return voters === 1 ? '1 voter is' : `${voters} voters are`
+}
+
 export function paperText(record: ElectionRecord): string | undefined {
   const { paper, draft, phase } = record
   if (paper === undefined && record.tickets === undefined) return undefined
   const { struck = 0, withdrawn = 0 } = paper ?? {}
   const undecided = undecidedStrikes(record)
-  const struckOff = `${struck} voters are struck off, because they voted on paper. ${withdrawn} of them had also cast an electronic ballot, which does not count.`
+  const struckOff = `${votersAre(struck)} struck off, because they voted on paper. ${withdrawn} of them had also cast an electronic ballot, which does not count.`
   const waiting =
     undecided > 0
-      ? ` ${undecided} more voters are not struck off, because fewer than ${draft.registrarThreshold} registrars have named them.`
+      ? ` ${undecided} more ${undecided === 1 ? 'voter is' : 'voters are'} not struck off, because fewer than ${draft.registrarThreshold} registrars have named them.`
       : ''
   const said = struckOff + ticketsText(record) + waiting
   return phase === 'decrypting' || phase === 'tallied' ? `${said} ${countText(record)}` : said

@@ -21,13 +21,15 @@ import { foreign, type Html, html } from './html.ts'
 export function trusteesSection({ read, genesis }: ElectionRecords): Html {
   const isMade = read.ceremony.step === 'done'
   const names = allTrustees(read.record.draft).map((party) => holderText(keyHolder(party, genesis)))
+  const custody = custodyOf(read, genesis)
+  const roles = custody.alone.length === 0 ? ROLES : { ...ROLES, member: 'holds the whole key' }
   const rows = trusteeViews(read).map(({ role }, place) => {
-    const part = (isMade ? ROLES[role] : undefined) ?? roleText(read, place)
+    const part = (isMade ? roles[role] : undefined) ?? roleText(read, place)
     return html`<tr><th scope="row">${foreign(names[place] ?? '')}</th><td>${part}</td><td>${partText(read, place)}</td></tr>`
   })
   const story = read.record.mixing === undefined ? SUM : MIXED
   return html`<p>${isMade ? story : 'The election has no key: its trustees have not completed it.'}</p>
-    ${custodyHtml(custodyOf(read, genesis))}
+    ${custodyHtml(custody)}
     <table class="people"><caption>Trustees</caption>
     <thead><tr><th scope="col">Trustee</th><th scope="col">Part in the key</th><th scope="col">Part in the count</th></tr></thead>
     <tbody>${rows}</tbody></table>`

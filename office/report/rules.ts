@@ -43,6 +43,7 @@ function archiveRows(facts: Partial<NonNullable<ReportContent['board']>['facts']
 
 function kindText(trustee: TrusteeKind): string {
   if (trustee.kind === 'single') return 'one that is always needed'
+  if (trustee.parameters.verificationKeys.length === 1) return 'one that is always needed'
   return `any ${trustee.parameters.threshold} of ${trustee.parameters.verificationKeys.length}`
 }
 
@@ -55,14 +56,16 @@ export function placeAndTime({ records, trust }: NonNullable<ReportContent['chai
 /** Describes the state of an election in one sentence. */
 export function standingText(record: ElectionRecord): string {
   const { phase, reason, draft } = record
+  const figures = recordFigures(record)
+  const lacking = figures.paper?.totals === undefined ? 'votes' : 'the rankings and grades'
   const texts: Readonly<Record<ElectionRecord['phase'], string>> = {
     draft: 'The election is being prepared.',
     frozen: `The voting begins on ${localTime(draft.opensAt)}.`,
     open: `The voting goes on until ${localTime(draft.closesAt)}; there is no result before then.`,
     sorting: 'The voting is over; the ballots of voters who voted on paper are being taken out.',
     decrypting: 'The voting is over; the trustees have yet to decrypt the votes.',
-    tallied: lacksPaperVotes(recordFigures(record))
-      ? 'The election is over, but this result lacks votes on paper.'
+    tallied: lacksPaperVotes(figures)
+      ? `The election is over, but this result lacks ${lacking} on paper.`
       : 'The election is over, and its result is final.',
     abandoned: `The election was abandoned: ${reason ?? 'no reason is given'}.`,
   }

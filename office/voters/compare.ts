@@ -70,6 +70,11 @@ export function comparePeople(
   list: readonly Voter[],
   exchange?: Exchange,
 ): ComparedPeople {
+  if (register.some(({ isSecret }) => isSecret))
+    throw new OfficeError(
+      'register-secret',
+      "the file given as the register has the voters' secret codes, and anybody who has it can vote in their place. The right file is register.csv. If another registrar sent you this one, delete it and tell them",
+    )
   const weights = new Map(entries.map(({ credential, weight }) => [toHex(credential), weight]))
   const credentials = register.map((person) => toHex(person.credentialOf()))
   requireWhole(credentials, weights)

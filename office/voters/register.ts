@@ -16,6 +16,8 @@ import { readEnrolments } from './enrolments-file.ts'
 export interface Registered extends Person {
   /** Returns the public credential. It is derived from a private one only when it is needed, because that is slow. */
   credentialOf(): Uint8Array
+  /** Whether the file has the private credential. */
+  readonly isSecret?: boolean
 }
 
 /** Bytes of a public credential. */
@@ -40,6 +42,8 @@ export async function readRegister(uuid: string, file: string): Promise<readonly
     // Do not put the cell into the error, because it may be a private credential.
     if (known === undefined && !isCredential(credential))
       throw invalid(`line ${line}: there is no valid credential`)
-    return { ...person, credentialOf: () => known ?? publicCredential(credentialSecret(uuid, credential)) }
+    if (known !== undefined) return { ...person, credentialOf: () => known }
+    const credentialOf = (): Uint8Array => publicCredential(credentialSecret(uuid, credential))
+    return { ...person, credentialOf, isSecret: true }
   })
 }

@@ -106,7 +106,7 @@ export function strikePaperVoters(
 }
 
 const RANKINGS =
-  'Rankings and grades on paper are not counted in: the result has only the electronic ones. You must count both together yourself (psephos count).'
+  'Rankings and grades on paper are not counted in: the result has only the electronic ones. No command counts both together. After the election, print the electronic ones (psephos print), and count them by hand with those on paper.'
 
 /** Fails if a register is not the one with which this registrar signed the roll. Returns what could not be checked. */
 async function checkRegisters(

@@ -43,7 +43,8 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
   const description = readDescription(draft.description).text
   const exchange = exchangeIn(draft.questions)
   const isPartial = phase === 'tallied' && lacksPaperVotes(figures)
-  const standing = isMixing ? texts.mixing : isPartial ? texts.withoutPaper : texts.standing[phase]
+  const lacking = figures.paper?.totals === undefined ? texts.withoutPaper : texts.withoutPaperRankings
+  const standing = isMixing ? texts.mixing : isPartial ? lacking : texts.standing[phase]
   return {
     title: draft.name,
     body: [
@@ -167,15 +168,17 @@ function keyHolders({ texts, custody }: Words, { read, genesis }: ElectionView):
   const { draft, phase } = read.record
   const isCounting = phase === 'decrypting' || phase === 'tallied'
   const names = allTrustees(draft).map((party) => holderText(keyHolder(party, genesis), custody))
+  const holders = custodyOf(read, genesis)
+  const parts = holders.alone.length === 0 ? texts.parts : { ...texts.parts, member: texts.wholeKey }
   const rows = trusteeViews(read).map(({ role, awaited, hasDecrypted, hasShuffled }, place) => {
     const now = [
       ...(hasShuffled ? [texts.hasShuffled] : []),
       ...(hasDecrypted ? [texts.hasDecrypted] : isCounting && awaited ? [texts.isAwaited] : []),
     ]
     const done = now.map((what) => element('div', {}, element('strong', {}, what)))
-    return [names[place], element('div', {}, texts.parts[role], ...done)]
+    return [names[place], element('div', {}, parts[role], ...done)]
   })
-  const { dangers, facts } = custodyLines(custodyOf(read, genesis), custody)
+  const { dangers, facts } = custodyLines(holders, custody)
   return [
     exchangeIn(draft.questions) === undefined &&
       element('p', {}, draft.questions.some(isNumbers) ? texts.keyStoryMixed : texts.keyStory),

@@ -99,7 +99,7 @@ function keepSent({ ownBallots }: Visit, { election, owner }: Caster, sent: stri
 function arrived(visit: Visit, { election, owner, memory }: Caster, arrival: Arrival): void {
   visit.ownBallots.keep({ election, owner, arrived: arrival })
   if (visit.memory !== memory && visit.owner !== owner) return
-  visit.memory = emptyMemory()
+  visit.memory = { ...emptyMemory(), hasJustArrived: true }
   visit.replace({ name: 'done' })
 }
 

@@ -52,6 +52,8 @@ export interface Memory {
   casting?: Casting | undefined
   /** The tracker of this ballot, once it was sent. */
   sent?: string
+  /** Whether the network has just certified that the ballot counts, and no screen has said so yet. */
+  hasJustArrived?: boolean
 }
 
 /** The id of an election, or a function that finds it out once the client is loaded. Without one, the election that is open. */

@@ -52,6 +52,8 @@ const TOTALS: Texts['afterwards']['totals'] = {
     'Hier haben die beiden Personen verschiedene Zahlen eingetippt. Zählen Sie diese Stimmzettel noch einmal. Dann tippen beide Personen diese Zahlen noch einmal ein.',
 
   same: 'Beide Personen haben dieselben Zahlen eingetippt:',
+  revealing:
+    'Diese Summen werden öffentlich und zeigen, wie auf Papier gewählt wurde: Es gibt nur einen Stimmzettel, oder alle haben dieselbe Antwort. Fragen Sie die Wahlleitung, bevor Sie unterschreiben.',
   doubtful:
     'Hier stimmt vielleicht etwas nicht. Vergleichen Sie es mit der Zählliste, bevor Sie unterschreiben:',
   otherNumber: (ballots, struck) =>

@@ -38,6 +38,8 @@ export const ERRORS: Texts['errors'] = {
     'Das veröffentlichte Verzeichnis stimmt nicht mit Ihrem überein: Die Zahl der Wähler oder ihrer Stimmen ist eine andere. Es wurde nichts unterschrieben. Rufen Sie die Registerstelle an, die es veröffentlicht hat.',
   'people-differ':
     'Das veröffentlichte Verzeichnis stimmt nicht mit Ihrem überein: Es enthält andere Personen oder andere Stimmenzahlen. Es wurde nichts unterschrieben. Rufen Sie die Registerstelle an, die es veröffentlicht hat.',
+  'register-secret':
+    'Diese Datei enthält die geheimen Zugangscodes der Wahlberechtigten. Wer sie hat, kann an ihrer Stelle wählen. Es wurde nichts unterschrieben. Löschen Sie die Datei, informieren Sie die andere Registerstelle und bitten Sie um register.csv.',
   'register-unfit':
     'Dieses Register gehört nicht zu diesem Verzeichnis von Zugangscodes. Es wurde nichts unterschrieben. Bitten Sie die andere Registerstelle noch einmal um beide Dateien.',
   'roll-unknown':

@@ -59,6 +59,8 @@ const TOTALS = {
     'The two people have typed different numbers here. Count these ballots again. Then both people type these numbers again.',
 
   same: 'Both people have typed the same totals:',
+  revealing:
+    'These totals will be public, and they show how the people on paper voted: there is only one paper ballot, or all have the same answer. Ask the office that runs the election before you sign.',
   doubtful: 'Something may be wrong. Compare it with the counting sheet before you sign:',
   otherNumber: (ballots: number, struck: number) =>
     `There are ${ballots} paper ballots, but ${struck} voters are struck off because they voted on paper. Both numbers should be the same.`,

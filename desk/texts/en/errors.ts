@@ -35,6 +35,8 @@ export const ERRORS: Readonly<Record<string, string>> & { readonly unknown: stri
     'The published list does not agree with yours: it has another number of voters, or other numbers of votes. Nothing was signed. Call the registrar who has published it.',
   'people-differ':
     'The published list does not agree with yours: it has other people, or other numbers of votes. Nothing was signed. Call the registrar who has published it.',
+  'register-secret':
+    'This file has the voters’ secret codes. Anybody who has it can vote in their place. Nothing was signed. Delete it, tell the other registrar, and ask for register.csv.',
   'register-unfit':
     'This register does not belong to this list of voting codes. Nothing was signed. Ask the other registrar for both files again.',
   'roll-unknown':

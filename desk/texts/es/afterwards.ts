@@ -53,6 +53,8 @@ const TOTALS: Texts['afterwards']['totals'] = {
     'Las dos personas han escrito aquí números distintos. Cuente de nuevo estas papeletas. Después, las dos personas escriben otra vez estos números.',
 
   same: 'Las dos personas han escrito los mismos totales:',
+  revealing:
+    'Estos totales serán públicos y muestran qué votaron las personas en papel: solo hay una papeleta, o todas tienen la misma respuesta. Consulte a la oficina que organiza la elección antes de firmar.',
   doubtful: 'Puede que algo esté mal. Compárelo con la hoja de recuento antes de firmar:',
   otherNumber: (ballots, struck) =>
     `Papeletas de papel: ${ballots}. Votantes tachados porque votaron en papel: ${struck}. Los dos números deberían ser iguales.`,

@@ -37,6 +37,8 @@ export const ERRORS: Texts['errors'] = {
     'La lista publicada no coincide con la suya: tiene otro número de votantes u otros números de votos. No se ha firmado nada. Llame al responsable de la lista que la ha publicado.',
   'people-differ':
     'La lista publicada no coincide con la suya: tiene otras personas u otros números de votos. No se ha firmado nada. Llame al responsable de la lista que la ha publicado.',
+  'register-secret':
+    'Este archivo contiene los códigos secretos de los votantes. Quien lo tenga puede votar en su lugar. No se ha firmado nada. Bórrelo, avise al otro responsable y pida register.csv.',
   'register-unfit':
     'Este registro no corresponde a esta lista de códigos de votación. No se ha firmado nada. Pida de nuevo los dos archivos al otro responsable.',
   'roll-unknown':

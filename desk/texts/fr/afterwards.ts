@@ -52,6 +52,8 @@ const TOTALS: Texts['afterwards']['totals'] = {
     'Les deux personnes ont tapé ici des nombres différents. Comptez à nouveau ces bulletins. Les deux personnes tapent ensuite à nouveau ces nombres.',
 
   same: 'Les deux personnes ont tapé les mêmes totaux :',
+  revealing:
+    'Ces totaux seront publics et montrent comment les personnes ont voté sur papier. Il n’y a qu’un bulletin papier, ou tous ont la même réponse. Consultez le bureau qui organise l’élection avant de signer.',
   doubtful: 'Il y a peut-être une erreur. Comparez avec la feuille de dépouillement avant de signer :',
   otherNumber: (ballots, struck) =>
     `Bulletins papier : ${ballots}. Électeurs rayés parce qu’ils ont voté sur papier : ${struck}. Les deux nombres devraient être les mêmes.`,

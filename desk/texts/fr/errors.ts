@@ -36,6 +36,8 @@ export const ERRORS: Texts['errors'] = {
     'La liste publiée ne correspond pas à la vôtre : elle a un autre nombre d’électeurs ou de voix. Rien n’a été signé. Appelez le responsable de la liste qui l’a publiée.',
   'people-differ':
     'La liste publiée ne correspond pas à la vôtre : elle contient d’autres personnes ou d’autres nombres de voix. Rien n’a été signé. Appelez le responsable de la liste qui l’a publiée.',
+  'register-secret':
+    'Ce fichier contient les codes secrets des électeurs. Toute personne qui l’a peut voter à leur place. Rien n’a été signé. Supprimez-le, prévenez l’autre responsable et demandez register.csv.',
   'register-unfit':
     'Ce registre ne correspond pas à cette liste de codes de vote. Rien n’a été signé. Redemandez les deux fichiers à l’autre responsable.',
   'roll-unknown':

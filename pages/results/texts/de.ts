@@ -71,6 +71,8 @@ export const TEXTS: Texts = {
   },
   reason: (reason) => `Der Grund: ${reason}`,
   withoutPaper: 'Die Stimmabgabe ist beendet, aber in diesem Ergebnis fehlen Stimmen auf Papier.',
+  withoutPaperRankings:
+    'Die Stimmabgabe ist beendet, aber in diesem Ergebnis fehlen die Rangfolgen und Noten auf Papier.',
 
   mixing: 'Die Stimmabgabe ist beendet. Die Treuhänder mischen die Stimmzettel und entschlüsseln sie dann.',
   awaited: 'Worauf gewartet wird',
@@ -154,6 +156,7 @@ export const TEXTS: Texts = {
     member: 'hat einen Teil des Schlüssels',
     'left-out': 'hat keinen Teil, weil er bei der Erzeugung des Schlüssels ausgelassen wurde',
   },
+  wholeKey: 'hat den ganzen Schlüssel',
   hasShuffled: 'hat gemischt',
   hasDecrypted: 'hat entschlüsselt',
   isAwaited: 'wird erwartet',
@@ -257,7 +260,7 @@ export const TEXTS: Texts = {
       A17: 'Beim Entschlüsseln haben so viele Treuhänder mitgewirkt, wie die Abstimmung verlangt.',
       A18: 'Das Ergebnis ist das, was die entschlüsselte Summe sagt.',
       A19: 'Jeder Treuhänder, der die Stimmzettel gemischt hat, hat dieselben Stimmen weitergegeben, nur in anderer Reihenfolge.',
-      A20: 'Die Stimmzettel wurden vor dem Entschlüsseln in eine geheime Reihenfolge gebracht, sodass niemand weiß, von wem sie sind.',
+      A20: 'Die Stimmzettel wurden vor dem Entschlüsseln in eine geheime Reihenfolge gebracht, sodass das öffentliche Protokoll nicht sagt, von wem sie sind.',
     },
 
     save: 'Das Protokoll als Datei speichern',

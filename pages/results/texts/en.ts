@@ -38,6 +38,7 @@ export const TEXTS = {
   },
   reason: (reason: string) => `The reason: ${reason}`,
   withoutPaper: 'Voting is over, but this result lacks votes on paper.',
+  withoutPaperRankings: 'Voting is over, but this result lacks the rankings and grades on paper.',
 
   /** For elections with rankings or grades. */
   mixing: 'Voting is over. The trustees shuffle the ballots, and then decrypt them.',
@@ -121,6 +122,7 @@ export const TEXTS = {
     member: 'holds a part of the key',
     'left-out': 'has no part, because it was left out when the key was made',
   },
+  wholeKey: 'holds the whole key',
   hasShuffled: 'has shuffled',
   hasDecrypted: 'has decrypted',
   isAwaited: 'is awaited',

@@ -70,6 +70,8 @@ export const TEXTS: Texts = {
   },
   reason: (reason) => `El motivo: ${reason}`,
   withoutPaper: 'La votación ha terminado, pero en este resultado faltan votos en papel.',
+  withoutPaperRankings:
+    'La votación ha terminado, pero en este resultado faltan los órdenes de preferencia y las calificaciones en papel.',
 
   mixing: 'La votación ha terminado. Los custodios mezclan las papeletas y después las descifran.',
   awaited: 'Qué se espera',
@@ -157,6 +159,7 @@ export const TEXTS: Texts = {
     member: 'tiene una parte de la clave',
     'left-out': 'no tiene ninguna parte, porque quedó fuera de la creación de la clave',
   },
+  wholeKey: 'tiene toda la clave',
   hasShuffled: 'ha mezclado',
   hasDecrypted: 'ha descifrado',
   isAwaited: 'se le espera',
@@ -259,7 +262,7 @@ export const TEXTS: Texts = {
       A17: 'Han participado en el descifrado tantos custodios como exige la votación.',
       A18: 'El resultado es lo que dice la suma descifrada.',
       A19: 'Cada custodio que mezcló las papeletas devolvió los mismos votos en otro orden.',
-      A20: 'Las papeletas se pusieron en un orden secreto antes de descifrarlas, de modo que nadie sabe de quién son.',
+      A20: 'Las papeletas se pusieron en un orden secreto antes de descifrarlas, de modo que el registro público no dice de quién son.',
     },
 
     save: 'Guardar el registro en un archivo',

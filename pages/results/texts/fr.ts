@@ -70,6 +70,8 @@ export const TEXTS: Texts = {
   },
   reason: (reason) => `La raison : ${reason}`,
   withoutPaper: 'Le vote est terminé, mais il manque des votes sur papier dans ce résultat.',
+  withoutPaperRankings:
+    'Le vote est terminé, mais il manque les classements et les mentions sur papier dans ce résultat.',
 
   mixing: 'Le vote est terminé. Les dépositaires mélangent les bulletins, puis les déchiffrent.',
   awaited: 'Ce qui est attendu',
@@ -157,6 +159,7 @@ export const TEXTS: Texts = {
     member: 'détient une part de la clé',
     'left-out': 'n’a pas de part, car il a été écarté de la création de la clé',
   },
+  wholeKey: 'détient toute la clé',
   hasShuffled: 'a mélangé',
   hasDecrypted: 'a déchiffré',
   isAwaited: 'est attendu',
@@ -260,7 +263,7 @@ export const TEXTS: Texts = {
       A17: 'Autant de dépositaires ont participé au déchiffrement que le vote l’exige.',
       A18: 'Le résultat est ce que dit la somme déchiffrée.',
       A19: 'Chaque dépositaire qui a mélangé les bulletins a rendu les mêmes votes, dans un autre ordre.',
-      A20: 'Les bulletins ont été mis dans un ordre secret avant d’être déchiffrés : personne ne sait de qui ils sont.',
+      A20: 'Les bulletins ont été mis dans un ordre secret avant d’être déchiffrés : le registre public ne dit pas de qui ils sont.',
     },
 
     save: 'Enregistrer le registre dans un fichier',

@@ -1,12 +1,26 @@
-/** The only green screen: the ballot has arrived. It comes back after a reload, because people use it as proof. */
+/**
+ * The receipt. It comes back after a reload, because people use it as proof. It is the only green screen, but only if
+ * the ballot counts now: a later ballot or a vote on paper may have taken its place.
+ */
 import { button, element, foreign } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { Screen } from '../../parts/frame.ts'
+import { errorText } from '../../parts/problem.ts'
 import { writeTime } from '../../parts/times.ts'
 import type { Arrival } from '../receipts.ts'
-import { electionOf, type Visit } from '../visit.ts'
+import { electionOf, type Step, type Visit } from '../visit.ts'
+import { type Verdict, verdictOf } from './receipt.ts'
 
-/** Says that the voter has voted, and offers the receipt. */
+/** What the network says of the ballot. Neither field is set until it has answered. */
+interface Finding {
+  readonly verdict?: Verdict
+  readonly error?: unknown
+}
+
+/** A finding lasts while the voter stays on the screen. Each return to it is a new step. */
+const findings = new WeakMap<Step, Finding>()
+
+/** Says whether the ballot counts, and offers the receipt. */
 export function doneScreen(visit: Visit, arrival: Arrival): Screen {
   const texts = visit.texts()
   const { name, phase, closesAt } = electionOf(visit)
@@ -17,12 +31,19 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
   const save =
     receipt !== undefined &&
     button(texts.saveReceipt, () => saveFile(fileName(name, `-${texts.receiptFile}.json`), receipt))
+  const { verdict, error } = findingOf(visit, arrival)
+  const counts = verdict === 'counts'
+  const canChange = counts && phase === 'open'
+  const title = counts ? texts.done : texts[verdict ?? 'receipt']
+  const open = error === undefined ? texts.checking : errorText(error, visit.common())
+  const help = verdict === undefined ? open : texts[counts ? 'doneHelp' : (`${verdict}Help` as const)]
   return {
-    title: texts.done,
+    title,
     body: [
-      element('div', { class: 'done' }, element('h1', {}, texts.done), element('p', {}, texts.doneHelp)),
-      element('h2', {}, texts.receipt),
-      element('p', { class: 'unprinted' }, texts.receiptWhy),
+      element('div', { class: counts && 'done' }, element('h1', {}, title), element('p', {}, help)),
+      verdict === 'replaced' && element('p', {}, texts.replacedWrong),
+      verdict !== undefined && element('h2', {}, texts.receipt),
+      counts && element('p', { class: 'unprinted' }, texts.receiptWhy),
       facts([
         [texts.election, foreign(name)],
         [texts.arrived, time(arrival.time)],
@@ -30,10 +51,10 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
       ]),
       element('p', { class: 'printed' }, texts.check, ': ', element('span', { dir: 'ltr' }, pageAddress())),
       element('div', { class: 'actions' }, save, print),
-      phase === 'open' && element('h2', {}, texts.later),
-      phase === 'open' && element('p', {}, hasKey ? texts.againUntilEnd : texts.changeUntil(time(closesAt))),
-      phase === 'open' && element('p', {}, texts.againIsSeen),
-      phase === 'open' && element('p', {}, texts.resultAfter),
+      canChange && element('h2', {}, texts.later),
+      canChange && element('p', {}, hasKey ? texts.againUntilEnd : texts.changeUntil(time(closesAt))),
+      canChange && element('p', {}, texts.againIsSeen),
+      canChange && element('p', {}, texts.resultAfter),
       element(
         'details',
         {},
@@ -53,6 +74,33 @@ export function doneScreen(visit: Visit, arrival: Arrival): Screen {
         button(texts.toStart, () => visit.go({ name: 'start' }), { class: 'plain' }),
       ),
     ],
+  }
+}
+
+/** Returns what is known of the ballot. Asks the network once, unless the ballot has just arrived. */
+function findingOf(visit: Visit, arrival: Arrival): Finding {
+  const { step, memory } = visit
+  const known = findings.get(step)
+  if (known !== undefined) return known
+  const first: Finding = memory.hasJustArrived === true ? { verdict: 'counts' } : {}
+  memory.hasJustArrived = false
+  findings.set(step, first)
+  if (first.verdict === undefined)
+    void ask(visit, arrival).then((finding) => {
+      findings.set(step, finding)
+      if (visit.step === step) visit.frame.show(() => doneScreen(visit, arrival))
+    })
+  return first
+}
+
+async function ask(visit: Visit, { receipt, tracker }: Arrival): Promise<Finding> {
+  const election = electionOf(visit).uuid
+  try {
+    const voter = await visit.voter()
+    const standing = receipt === undefined ? voter.find({ election, tracker }) : voter.check(receipt)
+    return { verdict: verdictOf(await standing) }
+  } catch (error) {
+    return { error }
   }
 }
 

@@ -93,7 +93,7 @@ async function checkReceipt(visit: Visit, text: string): Promise<void> {
           return found.isOnBoard ? found : undefined
         })
       : await (await visit.voter()).check(text)
-    if (visit.step === step) visit.frame.show(() => standingScreen(visit, standing))
+    if (visit.step === step) visit.frame.show(() => answer(visit, verdictOf(standing)))
   } catch (error) {
     if (visit.step === step) refuse(() => errorText(error, visit.common()))
   }
@@ -119,13 +119,17 @@ async function checkCode(visit: Visit, credential: string): Promise<void> {
   }
 }
 
-function standingScreen(visit: Visit, standing: Standing | undefined): Screen {
-  if (standing?.isStruckOff === true) return answer(visit, 'struckOffBallot')
-  if (standing?.isOnBoard !== true) return answer(visit, 'missing')
-  return answer(visit, standing.counts ? 'counts' : 'replaced')
+/** What became of a ballot, by the name of its text. */
+export type Verdict = 'counts' | 'replaced' | 'struckOffBallot' | 'missing'
+
+/** Returns what the certified state says of a ballot. */
+export function verdictOf(standing: Standing | undefined): Verdict {
+  if (standing?.isStruckOff === true) return 'struckOffBallot'
+  if (standing?.isOnBoard !== true) return 'missing'
+  return standing.counts ? 'counts' : 'replaced'
 }
 
-type Answer = 'counts' | 'replaced' | 'struckOffBallot' | 'missing' | 'noBallot' | 'codeCounts'
+type Answer = Verdict | 'noBallot' | 'codeCounts'
 
 function answer(visit: Visit, kind: Answer): Screen {
   const texts = visit.texts()

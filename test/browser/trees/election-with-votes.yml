@@ -49,9 +49,9 @@
         - columnheader "Trustee"
         - columnheader "Part"
     - rowgroup:
-      - row "node-1 holds a part of the key":
+      - row "node-1 holds the whole key":
         - rowheader "node-1"
-        - cell "holds a part of the key"
+        - cell "holds the whole key"
   - heading "Who keeps the list of voters" [level=2]
   - paragraph: All of these registrars must sign the list.
   - table:

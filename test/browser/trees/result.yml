@@ -68,10 +68,10 @@
         - columnheader "Trustee"
         - columnheader "Part"
     - rowgroup:
-      - row "node-1 holds a part of the key has decrypted":
+      - row "node-1 holds the whole key has decrypted":
         - rowheader "node-1"
-        - cell "holds a part of the key has decrypted":
-          - text: holds a part of the key
+        - cell "holds the whole key has decrypted":
+          - text: holds the whole key
           - strong: has decrypted
   - heading "Who keeps the list of voters" [level=2]
   - paragraph: All of these registrars must sign the list.

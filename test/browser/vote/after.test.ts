@@ -46,6 +46,22 @@ describe("the checks of the voters' page", function () {
     await page.context().close()
   })
 
+  it('say on the stored receipt that a ballot counts only while it does', async () => {
+    const { page } = await aBrowser(stage)
+    const code = stage.code()
+    await toCheck(page, stage, code)
+    await page.getByRole('button', CAST).click()
+    await atHeading(page, 'You have voted')
+    await page.reload()
+    await atHeading(page, 'You have voted')
+    await voteElsewhere(stage, code)
+    await page.reload()
+    await atHeading(page, 'A later ballot counts instead of this one')
+    assert.doesNotMatch(await page.locator('main').innerText(), /and it counts|You can change your vote/)
+    await page.getByRole('button', { name: 'Save the receipt' }).waitFor()
+    await page.context().close()
+  })
+
   it('open a ballot that proves what the device encrypted, and cast another one', async () => {
     const { page } = await aBrowser(stage)
     await toCheck(page, stage, stage.code())

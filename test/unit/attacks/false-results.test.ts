@@ -57,10 +57,12 @@ describe('a ranking with paper ballots', function () {
       const result = (await run('election', 'result', uuid, '--save', path('result.csv'))).stdout
       await run('records', uuid, '--html', path('report.html'))
       const files = ['result.csv', 'report.html'].map((name) => readFileSync(path(name), 'utf8'))
-      for (const text of [result, (await run('election', 'show', uuid)).stdout, ...files]) {
+      const verified = (await run('verify', uuid)).stdout
+      for (const text of [result, verified, (await run('election', 'show', uuid)).stdout, ...files]) {
         assert.doesNotMatch(text, NAMES_WINNERS)
         assert.match(text, NAMES_NONE)
       }
+      assert.match(files[1]!, /this result lacks the rankings and grades on paper/)
       assert.match(result, /3 of 4 voters voted: 2 on paper, and 1 electronically/)
     })
   })
@@ -69,6 +71,8 @@ describe('a ranking with paper ballots', function () {
     await withChainCommands(made.chain, async ({ run }) => {
       const { counts } = JSON.parse((await run('election', 'result', made.uuid, '--json')).stdout)
       assert.deepEqual([counts[0].winners, counts[0].lacksPaperBallots], [['Red'], true])
+      const { results } = JSON.parse((await run('verify', made.uuid, '--json')).stdout)
+      assert.equal(results[0].lacksPaperBallots, true)
     })
   })
 

@@ -91,6 +91,8 @@ describe('the desk of a second registrar', () => {
         assert.match(await compare(browser, register), /does not agree with yours/)
       for (const register of [REGISTER.replace(BEN!, ADA!), 'name,credential\nAda,x\n'])
         assert.match(await compare(browser, register), /does not belong to this list/)
+      const secret = 'name,credential\nAda,ABCDE-FGHJKL-MNPQR-STUVWX\n'
+      assert.match(await compare(browser, secret), /secret codes.*ask for register\.csv/)
       assert.match(await compare(browser), /Choose the register/)
       assert.equal(b.recordOf(chain, election).roll, undefined)
       assert.match(await compare(browser, REGISTER), /You have signed the list/)

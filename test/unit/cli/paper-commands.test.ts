@@ -194,7 +194,7 @@ describe('psephos roll strike, if the roll comes from an exchange', () => {
       const first = await run([...strike, '--yes'], 1)
       assert.match(first.stdout, /3 more are not struck off until 2 registrars/)
       const second = await run([...strike, '--yes'], 3)
-      assert.match(second.stdout, /1 voters are struck off now/)
+      assert.match(second.stdout, /1 voter is struck off now/)
       assert.match(second.stdout, /1 more will be: the trustees open their tickets/)
       assert.match(second.stdout, /1 have never handed in a credential/)
       const again = await run([...strike, '--yes', '--json'], 3)

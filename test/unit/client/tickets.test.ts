@@ -63,14 +63,14 @@ describe('an election that waits for tickets', () => {
     extend(chain, [aTicketStrike(chain, 'registrar 1', [1])])
     assert.match(
       told()[0]!,
-      /^0 voters are struck off.* 1 more will be once .* opened their tickets\. 1 more had no credential.* 1 more voters are not struck off/,
+      /^0 voters are struck off.* 1 more will be once .* opened their tickets\. 1 more had no credential.* 1 more voter is not struck off/,
     )
     closeElection(chain, ELECTION)
     const [text, waiting] = told()
     assert.match(text!, /and the count waits for that/)
     assert.match(waiting!, /^waits for the trustees to open the tickets of voters who voted on paper: 1$/)
     openTickets(chain)
-    assert.match(told()[0]!, /^1 voters are struck off/)
+    assert.match(told()[0]!, /^1 voter is struck off/)
   })
 })
 

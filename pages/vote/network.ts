@@ -1,6 +1,6 @@
 /** The part of the page that is loaded while the first screen is already there: the client, with all cryptography. */
 import { toHex, utf8 } from '../../base/index.ts'
-import { methodOf, parseLetterLink } from '../../client/index.ts'
+import { doubtsIn, methodOf, parseLetterLink } from '../../client/index.ts'
 import { type LogInVoter, type OpenOptions, Voter } from '../../client/pages.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { createPaperCode, paperCodeText } from '../../election/index.ts'
@@ -15,6 +15,8 @@ export { parseLetterLink }
 export type NetworkClient = VotersClient &
   LogInVoter &
   Pick<Voter, 'prepareExchange'> & {
+    /** Given out here, because a later part of the page that imported the client would split its script in two. */
+    readonly doubtsIn: typeof doubtsIn
     /** Makes the code with which a voter gives up the credential at a polling station, to vote on paper there. */
     paperCode(voter: {
       readonly election: string
@@ -28,6 +30,7 @@ export async function openVoter(options: OpenOptions): Promise<NetworkClient> {
   const voter = await openStoredVoter(options)
   return {
     ...voter,
+    doubtsIn,
     methodOf,
     ownerOf: (code) => toHex(sha256(utf8(`psephos/receipt-owner/${plainCode(code)}`))).slice(0, 16),
     paperCode: ({ election, credential, station }) => {

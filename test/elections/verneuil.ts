@@ -319,6 +319,9 @@ async function judge(
   if (size.out !== undefined) copyFileSync(report, join(size.out, 'verneuil-report.html'))
   const archives = join(directory, 'archives')
   await psephosJson(['export', poll, '--out', archives, ...home])
-  for (const [i, file] of readdirSync(archives).sort().entries())
+  for (const [i, file] of readdirSync(archives)
+    .filter((name) => name.endsWith('.bel'))
+    .sort()
+    .entries())
     checks.official(communes[i]!.name, new Uint8Array(readFileSync(join(archives, file))), communes[i]!.uuid)
 }

@@ -3,7 +3,6 @@
  * with a one-time reference behind `#` in the address, for which the desk gives out the token. The token stays in
  * memory, so a page that is closed before a desk has the entry needs a new log-in. A key is sent with one log-in only.
  */
-import { doubtsIn } from '../../../client/index.ts'
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../client/pages.ts'
 import type { Key, Keys } from './keys.ts'
 import {
@@ -158,12 +157,13 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
       })
     const handed = await client.handIn({ entry, token, desks })
     const answered = { ...key, isSpent: true, isUnanswered: undefined }
-    if (isAccepted(handed, key)) {
+    const doubting = client.doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
+    if (isAccepted(handed, key, doubting)) {
       keys.keep({ ...answered, receipts: handed.receipts, unconfirmed: undefined })
       state.hasJustEnrolled = true
       return show(undefined)
     }
-    keys.keep(spent(answered, handed))
+    keys.keep(spent(answered, handed, doubting))
     const { code, message } = gravest(handed)
     const canPass = handed.refusals.some((one) => PASSING.has(one.code))
     const isFinal = code !== 'unconfirmed' && !PASSING.has(code)
@@ -213,22 +213,17 @@ const GRAVEST_FIRST: readonly DeskFailure['code'][] = [
   'unreachable',
 ]
 
-/** The hosts of the desks whose refusals leave the entry in doubt. */
-function doubtingHosts(handed: HandedIn, desk: string): readonly string[] {
-  return doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
-}
-
 /**
  * Whether the voter is enrolled: most desks have stored the entry, and no doubt is left. A desk that refuses after
  * log-ins at two different desks is ignored, or it could keep the voter out.
  */
-function isAccepted(handed: HandedIn, { desk = '', contested }: Key): boolean {
+function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: readonly string[]): boolean {
   const ignored = contested !== undefined && contested.desk !== desk ? contested.hosts : []
-  return handed.hasMajority && doubtingHosts(handed, desk).every((host) => ignored.includes(host))
+  return handed.hasMajority && doubting.every((host) => ignored.includes(host))
 }
 
-/** The key after a hand-in that has failed. */
-function spent(key: Key, handed: HandedIn): Key {
+/** The key after a hand-in that has failed. `doubting` has the hosts of the desks whose refusals leave it in doubt. */
+function spent(key: Key, handed: HandedIn, doubting: readonly string[]): Key {
   const { code, nonce, entry, desk = '', unconfirmed = [] } = key
   const { receipts, hasMajority } = handed
   if (receipts.length === 0) return key
@@ -237,7 +232,7 @@ function spent(key: Key, handed: HandedIn): Key {
     ...key,
     unconfirmed: [{ code, nonce, entry, receipts }, ...earlier].slice(0, UNCONFIRMED_MAX),
     // If most desks refuse, the log-in was bad, and their refusals say nothing against them.
-    contested: hasMajority ? { desk, hosts: doubtingHosts(handed, desk) } : key.contested,
+    contested: hasMajority ? { desk, hosts: doubting } : key.contested,
   }
 }
 

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap, utf8 } from '../../../base/index.ts'
 import { handInAt } from '../../../client/enrolment/desks.ts'
-import type { Entry, LoggedIn } from '../../../client/index.ts'
+import { doubtsIn, type Entry, type LoggedIn } from '../../../client/index.ts'
 import { combination, GENERATOR, hashToScalar, pointToHex, precompute } from '../../../crypto/index.ts'
 import { ballotText } from '../../../election/answer-proofs.ts'
 import { anySignatureText } from '../../../election/any/ballot-json.ts'
@@ -79,6 +79,7 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
     const store = new Map<string, string>()
     const keys = openKeys(() => ({ getItem: store.get.bind(store), setItem: store.set.bind(store) }) as never)
     const client = {
+      doubtsIn,
       handIn: ({ desks, ...entry }: LoggedIn & { desks: string[] }) =>
         handInAt(desks, entry, { ...place, registrars: KEYS }),
     }

@@ -1,7 +1,7 @@
 /** The Belenios protocol, version 1, group Ed25519. Pure, and independent of the chain. */
 
 export { accelerateBallot, acceleratorBytes } from './accelerator.ts'
-export { decodeAnyBallot, encodeAnyBallot } from './any/ballot-bytes.ts'
+export { decodeAnyBallot, encodeAnyBallot, isJsonBallot } from './any/ballot-bytes.ts'
 export {
   anyBallotCommitment,
   anyBallotJson,

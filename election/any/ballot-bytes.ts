@@ -15,9 +15,14 @@ export function encodeAnyBallot(ballot: AnyBallot): Uint8Array {
   return isHomomorphicBallot(ballot) ? encodeBallot(ballot) : utf8(anyBallotJson(ballot))
 }
 
+/** Whether these bytes are in the form of a ballot with lists, rankings or grades, whatever its election asks. */
+export function isJsonBallot(bytes: Uint8Array): boolean {
+  return bytes[0] === BRACE
+}
+
 /** Decodes a ballot from its only compact form. Its points and proofs are not verified. Never throws. The bytes must not change afterwards. */
 export function decodeAnyBallot(bytes: Uint8Array): Result<AnyBallot, Refusal<'ballot-malformed'>> {
-  if (bytes[0] !== BRACE) return decodeBallot(bytes)
+  if (!isJsonBallot(bytes)) return decodeBallot(bytes)
   if (bytes.length > MAX_BALLOT_BYTES)
     return refuse('ballot-malformed', `${bytes.length} bytes, at most ${MAX_BALLOT_BYTES}`)
   const json = fromUtf8(bytes)

@@ -10,6 +10,7 @@ import type { AnyElection, BallotOutcome, BallotRefusal, SentBallot } from '../.
 import {
   decodeAnyBallot,
   isHomomorphic,
+  isJsonBallot,
   parseAnyElection,
   verifyAnyBallots,
   verifySentBallots,
@@ -101,6 +102,7 @@ function outcomesOf(sent: readonly AnySentBallot[]): readonly BallotOutcome[] {
   })
 }
 
+/** The sender chooses a ballot's form, so the election alone does not decide. */
 function isPlain(sent: AnySentBallot): sent is SentBallot {
-  return isHomomorphic(sent.election)
+  return isHomomorphic(sent.election) && !isJsonBallot(sent.encoded)
 }

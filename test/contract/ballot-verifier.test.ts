@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { AssertionFailure } from '../../base/index.ts'
-import type { Election } from '../../election/index.ts'
+import { type Election, encodeAnyBallot } from '../../election/index.ts'
 import { SILENT } from '../../node/index.ts'
 import { MAX_LIFELESS_THREADS } from '../../node/limits.ts'
 import { type Meter, NO_METER } from '../../node/meter.ts'
@@ -52,6 +52,28 @@ describe('threads that verify ballots', () => {
     // The first batch waits for the thread to start, so its ballot seems to take very long.
     await Promise.all(jobs.map((job) => pool.verify([job], 'normal')))
     assert.deepEqual(sizes, [1, 40])
+    await pool.stop()
+  })
+
+  it('refuse a ballot with a ranking in an election of plain questions, and go on', async () => {
+    const pool = createVerifierPool({ threads: 1, logger, onFailure, program })
+    const election = anElectionNamed('another form')
+    const [good] = ballotsOf(election, 1)
+    const { credential, signature } = good!
+    const ranking = {
+      ...good!,
+      answers: [{ choices: { alpha: credential, beta: credential }, proof: signature }],
+    }
+    const [job] = jobsOf(election, [good!])
+    const outcomes = await pool.verify(
+      [{ ...job!, id: 'ranking', encoded: encodeAnyBallot(ranking) }, job!],
+      'normal',
+    )
+    assert.ok(outcomes !== 'busy')
+    assert.deepEqual(
+      outcomes.map(({ verdict }) => verdict.ok),
+      [false, true],
+    )
     await pool.stop()
   })
 

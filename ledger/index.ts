@@ -20,6 +20,7 @@ export * from './answers.ts'
 export * from './answers-ssz.ts'
 export {
   blockId,
+  blockRoom,
   checkArrangement,
   checkHeader,
   decodeBlock,

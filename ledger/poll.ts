@@ -110,7 +110,11 @@ export function verifyPoll(
       'no-poll',
       `the elections whose uuids begin with ${id} are not all of a poll: one was never drafted, or not by its administrator`,
     )
-  return ok({ poll, electorates: found.map((name) => name.slice(poll.length + SEPARATOR.length)) })
+  const electorates = found.map((name) => name.slice(poll.length + SEPARATOR.length))
+  const fault = found.every((name) => name.startsWith(poll + SEPARATOR))
+    ? pollFault({ poll, electorates })
+    : 'the names of its elections begin differently'
+  return fault === undefined ? ok({ poll, electorates }) : refuse('no-poll', `${id} is no poll: ${fault}`)
 }
 
 function isCommon(draft: Common, other: Common): boolean {

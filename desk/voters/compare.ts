@@ -54,11 +54,12 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
     back: [linkTo('election', { election: uuid }), texts.draft.toTasks] as const,
     mistakes,
   }
+  const place = linkTo('compare', { election: uuid })
   if (roll === undefined || comparing === undefined) {
     const isSigned = roll?.signers.some((one) => equalBytes(one, situation.registrar!)) === true
     return {
       ...common,
-      body: html`<p class="panel">${isSigned ? t.done : t.notNeeded}</p><p><a class="button" href="${common.back[0]}">${texts.continue}</a></p>`,
+      body: html`${workReport(visit, place)}<p class="panel">${isSigned ? t.done : t.notNeeded}</p><p><a class="button" href="${common.back[0]}">${texts.continue}</a></p>`,
     }
   }
   const voters = linkTo('voters', { election: uuid })
@@ -68,7 +69,6 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
       body: html`<p>${t.listFirst}</p><p><a class="button" href="${voters}">${texts.elections.tasks.voters}</a></p>`,
     }
   const publisher = situation.nameOf(roll.publisher)
-  const place = linkTo('compare', { election: uuid })
   return {
     ...common,
     body: html`${workReport(visit, place)}${differencesHtml(visit, place)}

@@ -41,8 +41,12 @@ async function receiveTransactions(pool: Pool, from: PeerName, payload: Uint8Arr
   // Until the verifier has space, messages stay in the topic's queue, which has a limit for each peer. So a node reads no faster than it can verify.
   await pool.room()
   const outcomes = await pool.addMany(batch.value, from, false)
-  if (outcomes.some(({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true))
-    return 'reject'
+  const bad = outcomes.filter(
+    ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
+  )
+  // An honest node forwards a batch for one good transaction, and may not have verified the others. So only a batch
+  // without any good one is held against its sender. Otherwise a stranger could make honest nodes refuse each other.
+  if (bad.length > 0) return bad.length === outcomes.length ? 'reject' : 'ignore'
   return outcomes.some(({ code }) => code === 'accepted') ? 'accept' : 'ignore'
 }
 

@@ -5,7 +5,7 @@
  */
 import { assert, Budget, RecentMap } from '../../base/index.ts'
 import type { Decoded, FindBelenios, Rejection } from '../../ledger/index.ts'
-import { beleniosElection, carried, decodeSparing, electionRecord } from '../../ledger/index.ts'
+import { beleniosElection, blockRoom, carried, decodeSparing, electionRecord } from '../../ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
@@ -134,18 +134,26 @@ export class Pool {
   /**
    * Transactions for the next block, in turns of the shares, up to a number and a total size. Of a voter's ballots only
    * the oldest is among them, because a block sorts its ballots by id and may refuse the last of them as too many.
+   * Other transactions that no block has room for take no bytes from the ballots.
    */
   candidates(maxTransactions: number, maxBytes: number): readonly Decoded[] {
     const candidates: Decoded[] = []
     const voters = new Set<Slot | undefined>()
+    const [room, spare] = [blockRoom(), blockRoom()]
     let bytes = 0
     for (const entry of this.#space.shares.inTurn()) {
+      if (candidates.length >= maxTransactions) break
+      if (entry.transaction.kind !== 'ballot' && !room.takes(entry.transaction, entry.bytes)) {
+        // The block can take these in place of transactions that it rejects.
+        if (spare.takes(entry.transaction, entry.bytes)) candidates.push(entry)
+        continue
+      }
       if (entry.transaction.kind === 'ballot' && this.#space.slots.isShared(entry)) {
         if (voters.has(entry.slot)) continue
         voters.add(entry.slot)
       }
       if (this.#early.size > 0 && this.#early.has(entry.id) && this.#admission(entry) === EARLY) continue
-      if (candidates.length >= maxTransactions || bytes + entry.bytes.length > maxBytes) break
+      if (bytes + entry.bytes.length > maxBytes) break
       candidates.push(entry)
       bytes += entry.bytes.length
     }

@@ -99,6 +99,11 @@ export function statePaperTotals(
     const transaction = signTransaction(connection.trust.networkId, body, privateKey)
     const isStated = (read: ElectionRecord): boolean => (lastTotals(read, publicKey)?.number ?? 0) >= number
     const after = await sendAndWait(connection, uuid, [transaction], isStated, options.timeout)
+    if (!areSameTotals(lastTotals(after.record, publicKey)!.totals, totals))
+      throw new OfficeError(
+        'stale-totals',
+        'an earlier count of yours became final first; state these totals again',
+      )
     return outcome(after.record)
   })
 }

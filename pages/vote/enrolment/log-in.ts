@@ -56,9 +56,11 @@ export function chooseDesk(
   desks: readonly { readonly address: string; readonly notice: DeskNotice | undefined }[],
   last: string | undefined,
 ): Extract<Desks, { kind: 'there' }> | undefined {
-  const there = desks.flatMap(({ address, notice }) => (notice === undefined ? [] : [{ address, notice }]))
-  const open = there.filter(({ notice }) => isOpen(notice))
-  const next = open[open.findIndex(({ address }) => address === last) + 1] ?? open[0] ?? there[0]
+  // The turn follows the site's list, so that a desk cannot set it back by hiding its notice.
+  const from = desks.findIndex(({ address }) => address === last) + 1
+  const inTurn = [...desks.slice(from), ...desks.slice(0, from)]
+  const there = inTurn.flatMap(({ address, notice }) => (notice === undefined ? [] : [{ address, notice }]))
+  const next = there.find(({ notice }) => isOpen(notice)) ?? there[0]
   return next && { kind: 'there', ...next, all: desks.map(({ address }) => address) }
 }
 

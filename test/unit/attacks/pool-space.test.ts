@@ -10,6 +10,7 @@ import {
   aDraft,
   aPreparation,
   aRoll,
+  GENESIS_TIME,
   seededRandom,
   thresholdTrustees,
 } from '../../support/ledger-builders.ts'
@@ -110,6 +111,20 @@ describe("one party's valid transactions", () => {
     assert.equal(await offer(on, rolls[0]!.keys[0]!), 'accepted')
     const kinds = on.pool.candidates(2, 1e9).map(({ transaction }) => transaction.kind)
     assert.deepEqual(kinds, ['rollChunk', rolls[0]!.keys[0]!.kind])
+  })
+
+  it('take no bytes from the ballots of the next block, if that block has no points left for them', async () => {
+    const on = await aNodeChain()
+    const { uuid } = await openElectionOn(on, 8)
+    const times = { opensAt: GENESIS_TIME + 3_600_000, closesAt: GENESIS_TIME + 7_200_000 }
+    const draft = aDraft({ ...times, uuid: createUuid(seededRandom('later')) })
+    const prepared = aPreparation(on.networkId, draft, aRoll(4 * 512))
+    await on.extend([prepared.draft])
+    for (const chunk of prepared.chunks) assert.equal(await offer(on, chunk), 'accepted')
+    for (let voter = 0; voter < 8; voter++) await offer(on, ballotOn(on, uuid, voter).transaction)
+    // Two chunks use all points of a block. The bytes are enough for three.
+    const candidates = on.pool.candidates(100, 3 * encodeTransaction(prepared.chunks[0]!).length)
+    assert.equal(candidates.filter(({ transaction }) => transaction.kind === 'ballot').length, 8)
   })
 
   it("leave a validator's motion space in the pool, if they are the ballots of several elections", async () => {

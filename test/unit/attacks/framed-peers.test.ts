@@ -1,0 +1,42 @@
+/** A stranger has an honest node forward a batch with a part that this node never verified, and that others refuse. */
+import { strict as assert } from 'node:assert'
+import { createUuid } from '../../../election/index.ts'
+import { encodeTransaction, type Transaction } from '../../../ledger/index.ts'
+import { encodeTransactionBatch } from '../../../network/index.ts'
+import { receiveGossip } from '../../../node/peers/gossip.ts'
+import { aDraft, aPreparation, aRoll, seededRandom } from '../../support/ledger-builders.ts'
+import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../support/node-chain.ts'
+
+type Hear = (from: string, payload: Uint8Array) => Promise<string>
+
+/** Returns the function with which a node judges a gossiped batch of transactions. */
+function judgeOf({ pool }: NodeChain): Hear {
+  const topics = new Map<string, Hear>()
+  receiveGossip({} as never, { pool, transport: { subscribe: topics.set.bind(topics) } } as never)
+  return topics.get('transactions')!
+}
+
+describe('a batch with a good ballot and a forged draft', () => {
+  it('is not held against the honest node that forwarded it, while the forged draft alone is', async () => {
+    const [first, second] = [await aNodeChain(), await aNodeChain()]
+    const { uuid } = await openElectionOn(first, 1)
+    await openElectionOn(second, 1)
+    const now = first.clock.now()
+    const draft = aDraft({
+      uuid: createUuid(seededRandom('forged')),
+      opensAt: now + 1000,
+      closesAt: now + 60_000,
+    })
+    const signature = new Uint8Array(64).fill(1)
+    const bytes = encodeTransaction({
+      ...aPreparation(first.networkId, draft, aRoll(1)).draft,
+      signature,
+    } as Transaction)
+    assert.equal((await second.pool.add(bytes, 'stranger', true)).code, 'bad-signature')
+    for (const { clock } of [first, second]) await clock.advance(1500)
+    const batch = encodeTransactionBatch([{ bytes: ballotOn(first, uuid, 0).bytes }, { bytes }])
+    assert.equal(await judgeOf(first)('stranger', batch), 'accept')
+    assert.equal(await judgeOf(second)('first', batch), 'ignore')
+    assert.equal(await judgeOf(second)('stranger', encodeTransactionBatch([{ bytes }])), 'reject')
+  })
+})

@@ -179,11 +179,12 @@ function keyHolders({ texts, custody }: Words, { read, genesis }: ElectionView):
     return [names[place], element('div', {}, parts[role], ...done)]
   })
   const { dangers, facts } = custodyLines(holders, custody)
+  const isVote = exchangeIn(draft.questions) === undefined
+  const shown = facts.filter((line) => isVote || line !== custody.texts.revealed)
   return [
-    exchangeIn(draft.questions) === undefined &&
-      element('p', {}, draft.questions.some(isNumbers) ? texts.keyStoryMixed : texts.keyStory),
+    isVote && element('p', {}, draft.questions.some(isNumbers) ? texts.keyStoryMixed : texts.keyStory),
     ...dangers.map((line) => element('p', { class: 'panel' }, element('strong', {}, line))),
-    ...facts.map((line) => element('p', {}, line)),
+    ...shown.map((line) => element('p', {}, line)),
     table([texts.trustee, texts.part], rows),
   ]
 }

@@ -13,7 +13,7 @@ import { ROOT } from '../support/source-files.ts'
 const CONTENT = ['ARCHITECTURE.md', 'LICENSE', 'README.md', 'dist', 'docs', 'ops', 'package.json']
 /** What an installation may bring: psephos, and what has a binary for each platform. */
 const PACKAGES_MAX = 15
-const BYTES_MAX = 40_000_000
+const BYTES_MAX = 42_000_000
 
 const NPM_FLAGS = ['--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error']
 

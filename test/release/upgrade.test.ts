@@ -72,6 +72,12 @@ describe('30508cf and this release', function () {
 async function openElections({ old, young, setHour }: Releases): Promise<Ids> {
   await old.run((await testnet('./town', 2)).join(' '))
   await Promise.all([old.start(`start ${HOME}`), young.start(`start ${SECOND}`)])
+  for (const home of ['town/node-1', 'town/node-2'])
+    await until(
+      'there is a block',
+      async () => (await statusOf(young.path(home))).height > 0 || undefined,
+      WAIT_MS,
+    )
   const draft = (by: Stage, name: string, file: object): Promise<Drafted> => {
     by.write(`${name}.json`, { name, ...file })
     return by.run(`election draft ./${name}.json --key ./town/administrator.key --yes ${HOME}`)

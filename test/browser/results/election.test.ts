@@ -101,7 +101,9 @@ describe('the observers’ pages of an election', function () {
     writeFileSync(count, '{"ballots": 2, "result": [[2, 0]]}')
     await textOf(`#${uuid}`, 'Town vote', 'election-with-votes')
     // The page asks again by itself.
-    await page.getByText('Voting is over, but this result lacks votes on paper.').waitFor({ timeout: 200_000 })
+    await page
+      .getByText('Voting is over, but this result lacks votes on paper.')
+      .waitFor({ timeout: 200_000 })
     for (const key of town.registrarKeys)
       await psephosJson([
         'election',

@@ -144,7 +144,10 @@ describe('an election whose ballots are shuffled', () => {
     assert.match(text, /Which colour\?\n\n {2}Condorcet-Schulze for 1 seat\n {2}5 ballots: 5 valid/)
     assert.match(electionText(readOf(tallied), foundersOf(tallied.chain)), /- Blue\n {3}Winner: /)
     const paper = { struck: 1, undecided: 0, leftOut: 0 }
-    assert.match(votesText({ ...recordFigures(record), paper }), /No winner can be named from these ballots alone/)
+    assert.match(
+      votesText({ ...recordFigures(record), paper }),
+      /No winner can be named from these ballots alone/,
+    )
     const heading = resultHeading(record.draft.questions)
     const rows = resultRows(record, record.result ?? [])
     assert.equal(heading.at(-1), 'figure')

@@ -6,7 +6,7 @@
  * fingerprint of a register. The fingerprint is an HMAC under the key, so the file says nothing about voters.
  */
 import { createHmac } from 'node:crypto'
-import { access, constants } from 'node:fs/promises'
+import { access, constants, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { toHex } from '../../base/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
@@ -24,10 +24,10 @@ export function mayFixRegister({ phase }: ElectionRecord): boolean {
   return phase === 'draft' || phase === 'frozen'
 }
 
-/** Whether the key's folder takes new files. Keys are often on read-only media. */
+/** Whether the key's folder takes new files. Keys are often on read-only media. Root heeds a folder's mode, too. */
 export function canNote(key: string): Promise<boolean> {
-  return access(dirname(key), constants.W_OK).then(
-    () => true,
+  return Promise.all([stat(dirname(key)), access(dirname(key), constants.W_OK)]).then(
+    ([{ mode }]) => (mode & 0o222) !== 0,
     () => false,
   )
 }

@@ -115,9 +115,9 @@ describe('a desk that gets log-ins of a voter for tickets of its own', () => {
   })
 
   it('is found out if it hands them in first, and cannot use up what the voter may hand in', async () => {
-    const [own, taken, another] = [1, 2, 3].map(() => anOpenEntry(honest.terms))
+    const [own, taken] = [1, 2].map(() => anOpenEntry(honest.terms))
     assert.equal(await handIn(taken!, 10, 11), 'receipt')
-    for (let i = 0; i < PERSON_BURST; i++) await handIn(another!, 10, 11)
+    for (let i = 0; i < PERSON_BURST; i++) await handIn(anOpenEntry(honest.terms), 10, 11)
     assert.equal(await handIn(own!, 20, 21), 'log-in-used')
     assert.equal(await handIn(own!, 30, 31, 'desk-3'), 'receipt')
     assert.equal(honest.book.standing(0), own!.nonce)

@@ -182,9 +182,7 @@ describe('the commands of a registrar', () => {
       assert.match(stderr, /the register is not noted, because the voting has begun/)
     }, SECOND))
 
-  it('sign with a key in a read-only folder, and say that the register is not noted', async function () {
-    // Neither root nor Windows heeds the mode of a folder.
-    if (!process.getuid?.()) this.skip()
+  it('sign with a key in a read-only folder, and say that the register is not noted', async () => {
     await atADesk(async (scene) => {
       prepare(scene, false)
       const roll = await commandsOf(scene)

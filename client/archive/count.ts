@@ -14,6 +14,7 @@ import {
   type ArchivePart,
   addBallots,
   type BoardHead,
+  decodeAnyBallot,
   type EncodedCiphertext,
   emptyTally,
   encodeAnyBallot,
@@ -189,8 +190,11 @@ export class Count {
       throw new Error('the archive has more ballots than are certified')
     if (this.#fault !== undefined) return
     const ballot = parseAnyBallot(json)
-    if (!ballot.ok) this.#wrong(id, ballot.error.detail)
-    else this.#batch.push({ id, ballot: ballot.value })
+    if (!ballot.ok) return this.#wrong(id, ballot.error.detail)
+    // The verifier takes only compact forms that can be decoded. JSON can hold a larger ballot than these.
+    const compact = decodeAnyBallot(encodeAnyBallot(ballot.value))
+    if (!compact.ok) return this.#wrong(id, compact.error.detail)
+    this.#batch.push({ id, ballot: ballot.value })
     if (this.#batch.length >= RECOUNT_BATCH) await this.#flush()
   }
 

@@ -131,7 +131,9 @@ export class Assembly {
     }
     try {
       const first = ask(from)
-      const patienceMs = Math.max(ASSEMBLY_HEDGE_MS, 2 * (this.#answerMs.get(from) ?? 0))
+      // A peer decides how slow it seems, so the others always get half of the time.
+      const usualMs = Math.max(ASSEMBLY_HEDGE_MS, 2 * (this.#answerMs.get(from) ?? 0))
+      const patienceMs = Math.min(usualMs, ASSEMBLY_TIMEOUT_MS / 2)
       await Promise.race([first, sleep(clock, patienceMs, over.signal)])
       if (over.signal.aborted) return fetched
       const others = nodes().filter((peer) => peer !== from)

@@ -33,6 +33,8 @@ export async function outcomesOf(received: readonly Received[]): Promise<readonl
     if ('code' in one) return one
     const outcome = verifying[i]?.outcome
     assert(outcome !== undefined, 'a verified transaction has an outcome')
-    return 'repeats' in one && outcome.code === 'accepted' ? KNOWN : outcome
+    if (!('repeats' in one)) return outcome
+    // Only the first copy's accelerator was checked, so it says nothing about the sender of this copy.
+    return outcome.code === 'accepted' ? KNOWN : { code: outcome.code, detail: outcome.detail }
   })
 }

@@ -70,6 +70,7 @@ export async function generateTickets(
       'voters-invalid',
       `${options.voters}: the election has no exchange for voters with ${listText(left.map((weight) => `weight ${weight}`))}, so they could not vote; correct the list, or draft the election again with --voters`,
     )
+  requireAllGroups(exchanges.filter(({ isReserve }) => !isReserve))
   const made: ExchangeLetters[] = []
   const groups = table.voters.map(() => bigEndian(systemRandom(8)))
   for (const exchange of exchanges.filter(({ isReserve }) => !isReserve)) {
@@ -137,4 +138,17 @@ function issueTickets(
 function ticketsOf(uuid: string, { credentials }: NewCredentials): readonly RollEntry[] {
   const voters = credentials.map(() => ({ name: '', weight: 1n }))
   return entriesOf(voters, pointsFor(uuid, credentials))
+}
+
+/** Voters are dealt to all groups of their weight, so those of a group without an exchange would get no letter. */
+function requireAllGroups(exchanges: readonly Listed[]): void {
+  for (const { weight, groups } of exchanges) {
+    const own = exchanges.filter((one) => one.weight === weight && one.groups === groups)
+    const held = new Set(own.map(({ group }) => group)).size
+    if (held < groups)
+      throw new OfficeError(
+        'voters-invalid',
+        `the election has exchanges for only ${held} of the ${groups} groups of weight ${weight}, so some voters would get no letter; ask the administrator to draft the election again`,
+      )
+  }
 }

@@ -4,6 +4,7 @@ import { createUuid } from '../../../election/index.ts'
 import { encodeTransaction, type Transaction } from '../../../ledger/index.ts'
 import { encodeTransactionBatch } from '../../../network/index.ts'
 import { receiveGossip } from '../../../node/peers/gossip.ts'
+import { type Held, outcomesOf } from '../../../node/pool/held.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../../support/ledger-builders.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../support/node-chain.ts'
 
@@ -38,5 +39,15 @@ describe('a batch with a good ballot and a forged draft', () => {
     assert.equal(await judgeOf(first)('stranger', batch), 'accept')
     assert.equal(await judgeOf(second)('first', batch), 'ignore')
     assert.equal(await judgeOf(second)('stranger', encodeTransactionBatch([{ bytes }])), 'reject')
+  })
+})
+
+describe('a ballot that comes with a wrong accelerator, and from an honest node at the same time', () => {
+  it('is held only against the sender of the wrong accelerator', async () => {
+    const outcome = { code: 'busy', detail: 'the slot is full', hasWrongAccelerator: true }
+    const held = { entry: {}, outcome } as Held
+    const [first, repeated] = await outcomesOf([held, { repeats: held }])
+    assert.equal(first?.hasWrongAccelerator, true)
+    assert.deepEqual(repeated, { code: 'busy', detail: 'the slot is full' })
   })
 })

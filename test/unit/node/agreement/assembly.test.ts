@@ -162,6 +162,22 @@ describe('the assembly of blocks', () => {
     }
   })
 
+  it('asks others in time although the bearer has made itself seem far away', async () => {
+    const { assembly, clock, peer } = await aStage(without(first!))
+    await peer('bearer', async function* (ids) {
+      await new Promise<void>((resolve) => clock.setTimer(ASSEMBLY_TIMEOUT_MS - 1, resolve))
+      yield* honest(ids)
+    })
+    const slow = assembly.complete({ ...referring, id: 'a' }, 'bearer')
+    await clock.advance(ASSEMBLY_TIMEOUT_MS - 1)
+    await slow
+    const others = await peer('other', honest)
+    const completing = assembly.complete({ ...referring, id: 'b' }, 'bearer')
+    await clock.advance(ASSEMBLY_TIMEOUT_MS / 2)
+    assert.equal(others.length, 1)
+    assert.deepEqual(await completing, whole)
+  })
+
   it('asks the next peer only for what the first one did not have', async () => {
     const { assembly, peer } = await aStage(without(first!, second!))
     await peer('bearer', async function* () {

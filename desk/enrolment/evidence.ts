@@ -75,7 +75,7 @@ export function exchangesWithVoters({
   return isExchange && at >= closesAt ? rolls.map(({ election }) => election) : undefined
 }
 
-/** What evidence is compared with. */
+/** The values that the desks' evidence must match. */
 export interface Expected {
   readonly voters: StoredList
   /** Public keys of the election's registrars, in hexadecimal. */

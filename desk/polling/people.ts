@@ -44,7 +44,8 @@ async function peopleIn(
 }
 
 /**
- * Reads the voters whom this desk can strike off: those of its own register, or of the one that it kept when it signed the roll.
+ * Reads the voters whom this desk can strike off. They come from its own register, or from the one that it kept
+ * when it signed the roll.
  *
  * If the roll comes from an exchange, these are the people on the registers of the exchanges that were held, and
  * their `credential` is a ticket: nobody knows with which credential they vote.

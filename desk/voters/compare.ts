@@ -87,7 +87,7 @@ ${mayMakeCodes(situation) ? html`<p><a href="${linkTo('codes', { election: uuid 
   }
 }
 
-/** Names the people in whom the lists differed at the last comparison. */
+/** Shows the people whose entries differed when the two lists were last compared. */
 function differencesHtml({ texts, work }: Visit, place: string): Html | undefined {
   const error = work.at(place)?.error
   if (!(error instanceof PeopleDiffer)) return undefined

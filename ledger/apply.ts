@@ -43,7 +43,7 @@ import { withBallotNumbers } from './mixnet.ts'
 import { newPendingRoll, type PendingRoll, withChunk } from './pending-roll.ts'
 import { flatEntries, voterOf, weightAt } from './roll.ts'
 import { withFactorProof } from './safeguards.ts'
-import { afterRollBegun } from './steps.ts'
+import { afterRollBegun, afterSignatureStep } from './steps.ts'
 import type { Rejection, TransactionOf } from './transaction.ts'
 import {
   areDecryptionsComplete,
@@ -153,19 +153,33 @@ export function applyRollChunk(
     ? election.rolls.map((roll) => (roll === before ? next.value : roll))
     : [...election.rolls.filter((roll) => roll !== before), next.value]
   const published = { ...election, rolls }
-  return ok(isSame ? published : afterRollBegun(published, chunk.registrar, before?.signers))
+  return ok(isSame ? published : afterRollBegun(published, chunk.registrar, before !== undefined))
 }
 
 export function removeChunks(election: ElectionState, roll: PendingRoll, log: ChangeLog): void {
   for (const index of roll.chunks.keys()) log.remove(chunkKey(election.index, roll.registrar, index))
 }
 
-/** Counts a registrar's signature. When enough registrars have signed, the roll is accepted and never changes again (T11, T12). */
+/**
+ * Withdraws a registrar's signature before it gives a new one, from version 4 on. Otherwise another registrar could
+ * publish a copy of a roll first, and have it accepted after its author has corrected it and deleted its codes.
+ */
+function withoutSignature(election: ElectionState, registrar: Uint8Array): ElectionState {
+  if (election.record.safeguards === undefined) return election
+  const rolls = election.rolls.map((roll) => ({
+    ...roll,
+    signers: roll.signers.filter((signer) => !equalBytes(signer, registrar)),
+  }))
+  return afterSignatureStep({ ...election, rolls }, registrar)
+}
+
+/** Counts a registrar's signature. With enough signatures the roll is accepted, and never changes again (T11, T12). */
 export function applyRollSignature(
-  election: ElectionState,
+  before: ElectionState,
   { registrar, rollHash }: TransactionOf<'rollSignature'>,
   log: ChangeLog,
 ): Applied {
+  const election = withoutSignature(before, registrar)
   const pending = election.rolls.find(({ roll, hash }) => roll !== undefined && equalBytes(hash, rollHash))
   assert(pending?.roll !== undefined, 'a checked signature is under a complete roll')
   const signers = [...pending.signers, registrar]

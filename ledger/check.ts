@@ -127,12 +127,11 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
   return pending === undefined ? checkReplacement(election, chunk.registrar) : checkNextChunk(pending, chunk)
 }
 
-/** Keeps a registrar from dropping another one's signature, unless that registrar has signed another roll, too. */
+/** Keeps a registrar from dropping another one's signature. */
 function checkReplacement({ record, rolls }: ElectionState, registrar: Uint8Array): Checked {
   const own = rolls.find((roll) => equalBytes(roll.registrar, registrar))
   if (record.safeguards === undefined || own === undefined) return ok(undefined)
-  const released = [registrar, ...rolls.flatMap((roll) => (roll === own ? [] : roll.signers))]
-  return own.signers.every((signer) => released.some((key) => equalBytes(key, signer)))
+  return own.signers.every((signer) => equalBytes(signer, registrar))
     ? ok(undefined)
     : refuse(
         'roll-invalid',

@@ -190,8 +190,9 @@ function checkContent(election: ElectionState, { index, content, factorProof }: 
   const { mixing, safeguards } = election.record
   const left = wholeBytes(election) - index * MAX_MIXING_PART_BYTES
   const expected = Math.min(MAX_MIXING_PART_BYTES, left)
+  // Not `malformed`: the length depends on the state, and a peer at another height may expect another one.
   if (content.length !== expected)
-    return refuse('malformed', `part ${index + 1} has ${content.length} bytes, not ${expected}`)
+    return refuse('wrong-step', `part ${index + 1} has ${content.length} bytes, not ${expected}`)
   const needsProof = safeguards !== undefined && mixing?.turn === 0 && expected === left
   if (needsProof === (factorProof !== undefined)) return ok(undefined)
   return refuse(

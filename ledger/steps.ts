@@ -7,8 +7,8 @@
  *
  *  S1  A publication (a roll, a shuffle, a decryption) takes its author's next step. All its pieces name that step.
  *  S2  A trustee's step also moves on when its turn ends, so that a shuffle that came too late never counts as false.
- *  S3  A registrar's signature under a roll names that registrar's signature step. This step moves on when the
- *      registrar replaces its own roll, and when a roll that it has signed is replaced.
+ *  S3  A registrar's signature under a roll names that registrar's signature step. This step moves on with each of its
+ *      signatures, and when it replaces its own roll. A new signature withdraws the registrar's earlier one.
  *  S4  A motion names the number of amendments in force. An approval names the motion's id, which covers that number.
  *
  * Each party has its own steps in an election, so no party can make the transactions of another one stale at will.
@@ -65,25 +65,30 @@ export function checkStep({ step = 0 }: { readonly step?: number }, expected: nu
     : refuse('wrong-step', `signed for step ${step}, but its author is at step ${expected}; sign it again`)
 }
 
-/** Moves steps on when a registrar begins a roll [S1] [S3]. `dropped` are the signers of the roll that it replaces. */
+/** Moves steps on when a registrar begins a roll [S1] [S3]. */
 export function afterRollBegun(
   election: ElectionState,
   registrar: Uint8Array,
-  dropped: readonly Uint8Array[] | undefined,
+  isReplacing: boolean,
 ): ElectionState {
-  const numbers = (keys: readonly Uint8Array[]): readonly number[] =>
-    keys.map((key) => numberOf(election.record.draft, key))
-  return withSafeguards(election, ({ rollSteps, signatureSteps }) => ({
-    rollSteps: movedOn(rollSteps, numbers([registrar])),
-    signatureSteps: movedOn(signatureSteps, numbers(dropped === undefined ? [] : [registrar, ...dropped])),
+  const number = numberOf(election.record.draft, registrar)
+  const begun = withSafeguards(election, ({ rollSteps }) => ({ rollSteps: movedOn(rollSteps, number) }))
+  return isReplacing ? afterSignatureStep(begun, registrar) : begun
+}
+
+/** Moves on a registrar's signature step, so that no earlier signature of it can still arrive [S3]. */
+export function afterSignatureStep(election: ElectionState, registrar: Uint8Array): ElectionState {
+  const number = numberOf(election.record.draft, registrar)
+  return withSafeguards(election, ({ signatureSteps }) => ({
+    signatureSteps: movedOn(signatureSteps, number),
   }))
 }
 
 /** Moves on the step of the trustee at this place, when it begins a publication [S1] or misses its turn [S2]. */
 export function afterMixingStep(election: ElectionState, place: number): ElectionState {
-  return withSafeguards(election, ({ mixingSteps }) => ({ mixingSteps: movedOn(mixingSteps, [place]) }))
+  return withSafeguards(election, ({ mixingSteps }) => ({ mixingSteps: movedOn(mixingSteps, place) }))
 }
 
-function movedOn(steps: readonly number[], places: readonly number[]): readonly number[] {
-  return steps.map((step, place) => (places.includes(place) ? step + 1 : step))
+function movedOn(steps: readonly number[], moved: number): readonly number[] {
+  return steps.map((step, place) => (place === moved ? step + 1 : step))
 }

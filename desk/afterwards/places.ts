@@ -62,5 +62,8 @@ async function registers(folder: string): Promise<readonly string[]> {
 
 /** The codes, any letters beside them, and what a desk leaves that is killed while it makes codes. */
 async function codes(folder: string): Promise<readonly string[]> {
-  return [...(await codesIn(join(folder, 'credentials'))), ...(await named(/^credentials\.new-/)(folder))]
+  return [
+    ...(await codesIn(join(folder, 'credentials'))),
+    ...(await named(/^credentials\.(new-|replaced)/)(folder)),
+  ]
 }

@@ -4,6 +4,7 @@
  *     draft.json            the draft, as `psephos election draft` takes it
  *     voters-1.xlsx ...     the lists of voters, the last one of which counts
  *     credentials/          what `psephos credentials generate` wrote
+ *     credentials.replaced/ the earlier codes, while their roll is being replaced
  *     register-HASH.csv     the register of another registrar's roll, as it was compared before the signature
  *     paper.json            the voters on paper, whose lists are in paper-1.xlsx ...
  *     who-voted.xlsx        the list of who has voted, if there is one; attendance.json says why, and until when

@@ -42,19 +42,24 @@ export function rollsOf({ roll, rolls }: ElectionRecord): readonly SignedRoll[] 
   }))
 }
 
-/** The roll of another registrar, which this clerk has to compare and sign. Only one roll can be accepted, so the clerk may have to give up an own one. */
-export function foreignRoll({ election, registrar }: Situation): SignedRoll | undefined {
-  if (election === undefined || registrar === undefined) return undefined
-  return rollsOf(election.record).find(
+/**
+ * Returns the complete rolls of other registrars that this clerk has not signed. If the clerk has signed the only one,
+ * returns that. Only one roll can be accepted, so the clerk may have to give up an own one.
+ */
+export function foreignRolls({ election, registrar }: Situation): readonly SignedRoll[] {
+  if (election === undefined || registrar === undefined) return []
+  const rolls = rollsOf(election.record).filter(
     ({ publisher, isComplete }) => isComplete && !equalBytes(publisher, registrar),
   )
+  const unsigned = rolls.filter(({ signers }) => !signers.some((one) => equalBytes(one, registrar)))
+  return unsigned.length > 0 ? unsigned : rolls
 }
 
 /** Whether another registrar has published codes, and this one has not. */
 function hasOthersCodes(situation: Situation): boolean {
   const { election, files } = situation
   const hasPublished = election && rollsOf(election.record).some(({ hash }) => hash === files.roll)
-  return foreignRoll(situation) !== undefined && hasPublished !== true
+  return foreignRolls(situation).length > 0 && hasPublished !== true
 }
 
 /** Whether the clerk has published codes with the same key, but from another desk. Only that one has the codes. */
@@ -113,7 +118,7 @@ function codesOfOthers({ nameOf }: Situation, record: ElectionRecord): Omit<Task
 }
 
 const compare: Rule = (situation) => {
-  const roll = foreignRoll(situation)
+  const [roll] = foreignRolls(situation)
   if (roll === undefined || !isRegistrar(situation)) return undefined
   const hasSigned = roll.signers.some((one) => equalBytes(one, situation.registrar!))
   return hasSigned || situation.election?.record.roll !== undefined ? done('compare') : todo('compare')

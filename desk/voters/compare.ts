@@ -21,7 +21,7 @@ import { workReport } from '../frame/working.ts'
 import { isPassphrase, keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
-import { foreignRoll, mayMakeCodes, tasksOf } from '../tasks/index.ts'
+import { foreignRolls, mayMakeCodes, tasksOf } from '../tasks/index.ts'
 import { keepRegister, keptPath, keptRegister } from './kept-register.ts'
 
 export const comparePage: Page = {
@@ -47,7 +47,8 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const { texts } = visit
   const { uuid, situation, journal } = election
   const t = texts.compare
-  const roll = foreignRoll(situation)
+  const rolls = foreignRolls(situation)
+  const [roll] = rolls
   const comparing = await comparingOf(election)
   const common = {
     title: t.title,
@@ -68,7 +69,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
       ...common,
       body: html`<p>${t.listFirst}</p><p><a class="button" href="${voters}">${texts.elections.tasks.voters}</a></p>`,
     }
-  const publisher = situation.nameOf(roll.publisher)
+  const publisher = rolls.map((one) => situation.nameOf(one.publisher)).join(' / ')
   return {
     ...common,
     body: html`${workReport(visit, place)}${differencesHtml(visit, place)}

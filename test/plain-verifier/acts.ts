@@ -23,12 +23,13 @@ export function checkDraftAndRoll(record: ElectionRecord, acts: readonly Act[]):
       own.missing--
     } else if (kind === 3) {
       demand(step === rollSteps[registrar]!++, WRONG_STEP)
-      if (own) for (const each of new Set([registrar, ...own.signers])) signatureSteps[each]!++
+      if (own) signatureSteps[registrar]!++
       rolls.set(registrar, { hash: rollHash!, missing: count! - 1, signers: new Set() })
     } else if (kind === 4) {
-      demand(step === signatureSteps[registrar], WRONG_STEP)
+      demand(step === signatureSteps[registrar]!++, WRONG_STEP)
       const roll = [...rolls.values()].find(({ hash, missing }) => hash === rollHash && missing === 0)
       demand(roll, 'a registrar signed a roll that is not complete')
+      for (const { signers } of rolls.values()) signers.delete(registrar)
       roll.signers.add(registrar)
     }
   }

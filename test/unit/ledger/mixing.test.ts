@@ -177,7 +177,7 @@ describe('an election with lists and rankings', () => {
     const later = signed(chain.networkId, { ...first, index: 1 }, 'trustee 1')
     assert.throws(() => extend(chain, [later]), /wrong-step/)
     const short = signed(chain.networkId, { ...first, content: first.content.slice(1) }, 'trustee 1')
-    assert.throws(() => extend(chain, [short]), /malformed/)
+    assert.throws(() => extend(chain, [short]), /wrong-step/)
   })
 
   it('needs protocol version 2, and a roll without weights', () => {

@@ -1,0 +1,106 @@
+/** A registrar sees another one's roll on its way, and publishes it first under its own key. */
+import { strict as assert } from 'node:assert'
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { type Stepped, type Transaction, withStep } from '../../../ledger/index.ts'
+import { readRoll } from '../../../office/voters/roll.ts'
+import { atADesk, type Browser, PASSPHRASE } from '../../support/desk.ts'
+import {
+  aDraft,
+  aPreparation,
+  aRoll,
+  aTrustee,
+  extend,
+  keyOf,
+  recordOf,
+  signed,
+  type TestChain,
+} from '../../support/ledger-builders.ts'
+
+const CHEAT = 'registrar 2'
+const { uuid } = aDraft()
+
+function cheatSends(chain: TestChain, body: Stepped): void {
+  const stepped = withStep(recordOf(chain, uuid), { ...body, registrar: keyOf(CHEAT) })
+  extend(chain, [signed(chain.networkId, stepped, CHEAT)])
+}
+
+function cheatSigns(chain: TestChain, rollHash: Uint8Array): void {
+  cheatSends(chain, { kind: 'rollSignature', uuid, registrar: keyOf(CHEAT), rollHash })
+}
+
+/** Copies the chunks in `batch`. Returns the hash of their roll. */
+function cheatCopies(chain: TestChain, batch: readonly Transaction[]): Uint8Array | undefined {
+  const chunks = batch.filter((one) => one.kind === 'rollChunk')
+  for (const { signature: _, ...chunk } of chunks) cheatSends(chain, chunk)
+  return chunks[0]?.rollHash
+}
+
+/** The clerk makes codes for three voters, and then corrects the list to four. */
+async function correctTheRoll(chain: TestChain, browser: Browser): Promise<void> {
+  const draft = aDraft({
+    registrars: [keyOf('registrar 1'), keyOf(CHEAT)],
+    registrarThreshold: 2,
+    mandatoryTrustees: [],
+    trustees: [aTrustee('trustee 1')],
+    trusteeThreshold: 1,
+    closesAt: Date.now() + 3_000_000,
+  })
+  extend(chain, [aPreparation(chain.networkId, draft, aRoll(3), false).draft])
+  const bring = async (list: string): Promise<void> => {
+    const { text } = await browser.send('voters', { election: uuid, does: 'bring', list: Buffer.from(list) })
+    const seen = /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
+    await browser.send('voters', { election: uuid, does: 'take', seen, passphrase: PASSPHRASE })
+  }
+  await bring('name\nAda\nBen\nCy\n')
+  await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
+  await bring('name\nAda\nBen\nCy\nDi\n')
+}
+
+/** Asserts that the desk has the codes of the accepted roll, and no others. */
+async function assertHasCodes(chain: TestChain, folder: string, voters: number): Promise<void> {
+  const { roll } = recordOf(chain, uuid)
+  const directory = join(folder, 'elections', uuid)
+  const kept = await readRoll(join(directory, 'credentials', 'roll.json'))
+  assert.deepEqual([roll?.voters, roll?.hash], [voters, kept.hash])
+  const names = await readdir(directory)
+  assert.deepEqual(
+    names.filter((name) => name.startsWith('credentials')),
+    ['credentials'],
+  )
+}
+
+describe("a registrar that publishes a copy of another one's roll", () => {
+  it('cannot have it accepted after its author has signed another one', async () => {
+    let copy: Uint8Array | undefined
+    const sent = (batch: readonly Transaction[], chain: TestChain): void => {
+      copy ??= cheatCopies(chain, batch)
+    }
+    await atADesk(
+      async ({ chain, browser, folder }) => {
+        await correctTheRoll(chain, browser)
+        cheatSigns(chain, copy!)
+        assert.equal(recordOf(chain, uuid).roll, undefined)
+        cheatSigns(chain, recordOf(chain, uuid).rolls[1]!.hash)
+        await assertHasCodes(chain, folder, 4)
+      },
+      { protocolVersion: 4, sent },
+    )
+  })
+
+  it('leaves the desk with the old codes if it signs the copy during the correction', async () => {
+    let copy: Uint8Array | undefined
+    const sent = (batch: readonly Transaction[], chain: TestChain): void => {
+      copy ??= cheatCopies(chain, batch)
+      if (batch[0]?.kind === 'rollSignature' && recordOf(chain, uuid).rolls.length === 2)
+        cheatSigns(chain, copy!)
+    }
+    await atADesk(
+      async ({ chain, browser, folder }) => {
+        await correctTheRoll(chain, browser)
+        await assertHasCodes(chain, folder, 3)
+      },
+      { protocolVersion: 4, sent },
+    )
+  })
+})

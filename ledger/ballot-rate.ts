@@ -1,9 +1,10 @@
 /**
- * The limit on the ballots of one credential in one minute of block time. The board keeps every ballot, so without it
- * one voter could fill the validators' disks. The total has no limit, because a thief of the credential could use it up.
+ * The limit on the ballots of one credential in one minute of block time. The board keeps every ballot, so
+ * without it one voter could fill the validators' disks. The total has no limit, because a thief of the
+ * credential could use it up.
  *
- * The record says which minute had the last ballot, and at which position of the board that minute began. The counts
- * follow from the board, so they are not stored.
+ * The record says which minute had the last ballot, and at which position of the board that minute began. The
+ * counts follow from the board, so they are not stored.
  */
 import { ok, refuse } from '../base/index.ts'
 import { MAX_BALLOTS_PER_MINUTE } from './limits.ts'

@@ -1,4 +1,7 @@
-/** The cheap checks of a transaction: registered author, phase, roll, duplicates. They come first (T10); `verify.ts` then verifies signatures and proofs. */
+/**
+ * The cheap checks of a transaction: registered author, phase, roll, duplicates. They come first (T10);
+ * `verify.ts` then verifies signatures and proofs.
+ */
 import { equalBytes, ok, refuse, toHex } from '../base/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../election/index.ts'
 import { checkAcceptance } from './acceptance.ts'
@@ -30,16 +33,21 @@ import type { ElectionDraft, ElectionRecord, Phase } from './types.ts'
 
 /**
  * Checks a transaction for the pool: form, phase at `time`, authorship, roll, duplicates. Verifies no proofs.
- * It applies the limits of protocol version 4 in older versions, too, although a block of such a version may exceed them.
+ * It applies the limits of protocol version 4 in older versions, too, although a block of such a version may
+ * exceed them.
  */
 export function checkTransaction(state: State, transaction: Transaction, time: number): Checked {
-  // Finding an election's exchanges can cost far more than a signature, so a stranger must not be able to ask for it.
+  // Finding an election's exchanges can cost far more than a signature, so a stranger must not be able to ask
+  // for it.
   const author = transaction.kind === 'ticketStrike' ? verifyAuthor(state.networkId, transaction) : undefined
   if (author?.ok === false) return author
   return checkIn(state, (uuid) => findElection(state, uuid), transaction, time, true)
 }
 
-/** Checks a transaction for the next block. With `hasLimits`, the limits of protocol version 4 on each party apply. */
+/**
+ * Checks a transaction for the next block. With `hasLimits`, the limits of protocol version 4 on each party
+ * apply.
+ */
 export function checkIn(
   state: State,
   find: Find,
@@ -80,7 +88,10 @@ export function checkIn(
   return checkCeremony(election, transaction, time)
 }
 
-/** The phase that a block at `time` sees, even if no block has recorded the change yet. An election is open while opensAt <= time < closesAt. */
+/**
+ * The phase that a block at `time` sees, even if no block has recorded the change yet. An election is open
+ * while opensAt <= time < closesAt.
+ */
 function phaseAt(record: ElectionRecord, time: number): Phase {
   const { phase, draft } = record
   if (phase === 'draft' && time >= draft.opensAt) return 'abandoned'

@@ -1,4 +1,7 @@
-/** The rules for a draft that do not depend on the state, and the parser for drafts in JSON. `new-draft.ts` has the other rules. */
+/**
+ * The rules for a draft that do not depend on the state, and the parser for drafts in JSON. `new-draft.ts`
+ * has the other rules.
+ */
 import { fromUtf8, ok, type Result, refuse, toHex, utf8 } from '../base/index.ts'
 import { PUBLIC_KEY_BYTES } from '../crypto/index.ts'
 import {
@@ -18,7 +21,10 @@ import type { Checked, Rejection } from './transaction.ts'
 import { allTrustees } from './trustees.ts'
 import type { ElectionDraft } from './types.ts'
 
-/** Checks a draft. Which characters a trustee's name may have depends on the Unicode tables of this JavaScript engine. */
+/**
+ * Checks a draft. Which characters a trustee's name may have depends on the Unicode tables of this JavaScript
+ * engine.
+ */
 export function checkDraft(draft: ElectionDraft): Checked {
   const checked = checkDraftForm(draft)
   return checked.ok && allTrustees(draft).some(({ name }) => /\p{C}/u.test(name))
@@ -26,7 +32,9 @@ export function checkDraft(draft: ElectionDraft): Checked {
     : checked
 }
 
-const NAME_FAULT = `a trustee's name must be a text of 1 to ${limits.MAX_NAME_LENGTH} characters without control characters`
+const NAME_FAULT =
+  `a trustee's name must be a text of 1 to ${limits.MAX_NAME_LENGTH} characters ` +
+  'without control characters'
 
 /** Checks a draft by the rules that give the same verdict on every JavaScript engine. */
 export function checkDraftForm(draft: ElectionDraft): Checked {
@@ -105,7 +113,10 @@ function faultOfQuestion(question: AnyQuestion, place: string): string | undefin
   return max > answers.length ? `${place}: max is above the number of answers` : undefined
 }
 
-/** The most bytes that a ballot can have. With lists, rankings or grades it is JSON, which takes 550 bytes for a ciphertext with its proofs. */
+/**
+ * The most bytes that a ballot can have. With lists, rankings or grades it is JSON, which takes 550 bytes for
+ * a ciphertext with its proofs.
+ */
 function ballotBytes(questions: readonly AnyQuestion[]): number {
   if (!questions.some((question) => isLists(question) || isNumbers(question))) return 0
   const ciphertexts = questions.reduce((sum, question) => sum + Math.max(1, choiceCount(question)), 0)
@@ -166,7 +177,10 @@ function faultOfSize(draft: ElectionDraft): string | undefined {
     : undefined
 }
 
-/** Parses and checks a draft from untrusted JSON: questions in Belenios' form, keys in hexadecimal, times in milliseconds since 1970. */
+/**
+ * Parses and checks a draft from untrusted JSON: questions in Belenios' form, keys in hexadecimal, times in
+ * milliseconds since 1970.
+ */
 export function parseDraft(json: unknown): Result<ElectionDraft, Rejection> {
   const draft = checkedJson('draft-invalid', () => draftOf(json))
   if (!draft.ok) return draft

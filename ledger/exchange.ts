@@ -1,6 +1,7 @@
 /**
- * Exchanges of tickets (`election/any/exchange.ts`) as the ledger has them: ordinary elections, for which it has no other rules. Devices need the key of an
- * exchange while its roll is still being made, and must not trust a registrar for it.
+ * Exchanges of tickets (`election/any/exchange.ts`) as the ledger has them: ordinary elections, for which it
+ * has no other rules. Devices need the key of an exchange while its roll is still being made, and must not
+ * trust a registrar for it.
  */
 import { equalBytes, toHex } from '../base/index.ts'
 import { type Exchange, exchangeIn } from '../election/any/index.ts'
@@ -10,7 +11,10 @@ import { MAX_EXCHANGES } from './limits.ts'
 import { structureFault, trusteesOf } from './trustees.ts'
 import type { Ceremony, ElectionDraft, ElectionRecord, Party } from './types.ts'
 
-/** The Belenios election of a record, from the end of the key ceremony on. Undefined before that, and if the keys are useless together. */
+/**
+ * The Belenios election of a record, from the end of the key ceremony on. Undefined before that, and if the
+ * keys are useless together.
+ */
 export function preparedElection(record: ElectionRecord, ceremony: Ceremony): AnyElection | undefined {
   const { draft, phase } = record
   if (phase !== 'draft') return electionOf(record)
@@ -21,12 +25,12 @@ export function preparedElection(record: ElectionRecord, ceremony: Ceremony): An
 type Drafted = Pick<ElectionRecord, 'draft' | 'administrator' | 'safeguards'>
 
 /**
- * Returns the exchanges that count for an election, each with what its question states. `numbered` has the elections
- * with the uuids of its exchanges, in the order of their numbers.
+ * Returns the exchanges that count for an election, each with what its question states. `numbered` has the
+ * elections with the uuids of its exchanges, in the order of their numbers.
  *
- * The administrator can draft further exchanges at any time, so lower numbers decide: the first exchange of a weight
- * fixes the number of groups, and each group has one exchange and then one reserve. A later draft never changes whether
- * an earlier one counts.
+ * The administrator can draft further exchanges at any time, so lower numbers decide: the first exchange of a
+ * weight fixes the number of groups, and each group has one exchange and then one reserve. A later draft
+ * never changes whether an earlier one counts.
  */
 export function countingExchanges<T extends { readonly record: Drafted }>(
   election: Drafted,
@@ -54,7 +58,10 @@ export function isLastCounting(
 
 type Found = Exchange & { readonly found: { readonly record: Drafted } }
 
-/** Whether an exchange is open as long as the others of its kind. A short one would keep the voters of its weight out. */
+/**
+ * Whether an exchange is open as long as the others of its kind. A short one would keep the voters of its
+ * weight out.
+ */
 function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]): boolean {
   const { opensAt, closesAt } = found.record.draft
   const first = earlier.find((other) => other.isReserve === isReserve)?.found.record.draft
@@ -70,9 +77,10 @@ function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
 }
 
 /**
- * Says why an election cannot be an exchange for another one; undefined if it can. Any administrator can draft an
- * election that names another one. So the administrator, the trustees, who could link voters to credentials, and the
- * registrars, who could add voters, must be the same. {@link countingExchanges} also compares exchanges with each other.
+ * Says why an election cannot be an exchange for another one; undefined if it can. Any administrator can
+ * draft an election that names another one. So the administrator, the trustees, who could link voters to
+ * credentials, and the registrars, who could add voters, must be the same. {@link countingExchanges} also
+ * compares exchanges with each other.
  */
 export function exchangeFault(exchange: Drafted, election: Drafted): string | undefined {
   const fault = exchangeFaultInVersion3(exchange, election)
@@ -92,7 +100,9 @@ export function exchangeFaultInVersion3(exchange: Drafted, election: Drafted): s
   return own.closesAt < other.opensAt ? undefined : 'it closes after the election has opened'
 }
 
-/** Whether one election was drafted in a later block than another. Such a draft has no effect on the other. */
+/**
+ * Whether one election was drafted in a later block than another. Such a draft has no effect on the other.
+ */
 export function isDraftedAfter(one: Drafted, other: Drafted): boolean {
   return draftedAt(one) > draftedAt(other)
 }

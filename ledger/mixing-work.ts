@@ -1,4 +1,7 @@
-/** What a trustee needs for its part in a mixnet: the ciphertexts, and a way to publish large shuffles and decryptions. */
+/**
+ * What a trustee needs for its part in a mixnet: the ciphertexts, and a way to publish large shuffles and
+ * decryptions.
+ */
 import { sha256 } from '../crypto/index.ts'
 import { type EncryptedTally, FACTOR_PROOF_BYTES } from '../election/index.ts'
 import type { Mixnet } from './election-state.ts'
@@ -28,7 +31,10 @@ export function mixedTallyOf(state: State, uuid: string): EncryptedTally | undef
   return election?.mixnet && tallyToDecrypt(election)
 }
 
-/** Whether the trustee signed this shuffle, as the record says. An archive alone does not prove whose shuffle it is. */
+/**
+ * Whether the trustee signed this shuffle, as the record says. An archive alone does not prove whose shuffle
+ * it is.
+ */
 export function isTrusteesShuffle(
   networkId: Uint8Array,
   { draft, safeguards }: Pick<ElectionRecord, 'draft' | 'safeguards'>,
@@ -42,7 +48,10 @@ export function isTrusteesShuffle(
   return last !== undefined && verifyAuthor(networkId, { ...atStep(last, step), signature }).ok
 }
 
-/** Splits the compact form of a shuffle or decryption into parts, to be sent one after the other. Each needs `withStep` before it is signed. */
+/**
+ * Splits the compact form of a shuffle or decryption into parts, to be sent one after the other. Each needs
+ * `withStep` before it is signed.
+ */
 export function splitMixing(
   uuid: string,
   trustee: Uint8Array,
@@ -55,7 +64,10 @@ export function splitMixing(
   })
 }
 
-/** Splits the outcome of a job `proved-decryption` (mix.ts) into parts. The last one has the proof of the factors. */
+/**
+ * Splits the outcome of a job `proved-decryption` (mix.ts) into parts. The last one has the proof of the
+ * factors.
+ */
 export function splitProvedDecryption(
   uuid: string,
   trustee: Uint8Array,

@@ -62,14 +62,17 @@ function faultOfNames(draft: ElectionDraft, { validators, trustees }: Genesis): 
     const own = comparable(name)
     const namesakes = institutions.filter((institution) => institution.name === own)
     if (namesakes.length > 0 && !isRegistered(namesakes, publicKey))
-      return `the trustee "${name}" has the name of one of the network's institutions, but another key; give an outside trustee a name of its own`
+      return (
+        `the trustee "${name}" has the name of one of the network's institutions, but another key; ` +
+        'give an outside trustee a name of its own'
+      )
   }
   return undefined
 }
 
 /**
- * Drops spaces and the case of ASCII letters. Unicode's tables differ between releases of Node.js, so the ledger cannot
- * use them. Clients tell outside trustees by their keys, whatever their names look like.
+ * Drops spaces and the case of ASCII letters. Unicode's tables differ between releases of Node.js, so the
+ * ledger cannot use them. Clients tell outside trustees by their keys, whatever their names look like.
  */
 function comparable(name: string): string {
   return name.replaceAll(' ', '').replace(/[A-Z]/g, (letter) => letter.toLowerCase())

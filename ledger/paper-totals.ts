@@ -1,9 +1,10 @@
 /**
- * The totals of the paper ballots, which registrars state after the closing. They are the result on paper once as many
- * registrars agree as must sign the roll. Nothing else in the election depends on them.
+ * The totals of the paper ballots, which registrars state after the closing. They are the result on paper
+ * once as many registrars agree as must sign the roll. Nothing else in the election depends on them.
  *
- * From protocol version 4 on, agreed totals stand until as many registrars agree on others. Only statements made since
- * the last agreement count for that. Otherwise one registrar could change the result by joining an old mistake of another.
+ * From protocol version 4 on, agreed totals stand until as many registrars agree on others. Only statements
+ * made since the last agreement count for that. Otherwise one registrar could change the result by joining an
+ * old mistake of another.
  */
 import { ok, refuse } from '../base/index.ts'
 import { type AnyQuestion, choiceCount, isLists, isNumbers } from '../election/index.ts'
@@ -13,7 +14,10 @@ import { numberOf, paperOf } from './paper.ts'
 import type { Checked, TransactionOf } from './transaction.ts'
 import type { ElectionRecord, Paper, PaperAgreement, PaperTotals } from './types.ts'
 
-/** Checks a statement without its signature and the phase. With `hasLimits`, the totals must not exceed the roll. */
+/**
+ * Checks a statement without its signature and the phase. With `hasLimits`, the totals must not exceed the
+ * roll.
+ */
 export function checkPaperTotals(
   { record }: ElectionState,
   { registrar, number, totals }: TransactionOf<'paperTotals'>,
@@ -54,7 +58,10 @@ function formFault({ draft, roll }: ElectionRecord, { ballots, counts }: PaperTo
   return undefined
 }
 
-/** Says how totals exceed the roll; undefined if they do not. A ticket may stand for a voter who is not on the roll. */
+/**
+ * Says how totals exceed the roll; undefined if they do not. A ticket may stand for a voter who is not on the
+ * roll.
+ */
 export function excessOverRoll(
   { draft, roll, tickets }: ElectionRecord,
   { ballots, counts }: PaperTotals,
@@ -87,18 +94,25 @@ export function applyPaperTotals(
   return withRecord(next, { safeguards: { ...safeguards, agreement: agreementOn(next.record, totals) } })
 }
 
-/** Returns the registrars' latest statements that can still count towards other totals than the agreed ones. */
+/**
+ * Returns the registrars' latest statements that can still count towards other totals than the agreed ones.
+ */
 export function unspentStatements({ paper, safeguards }: ElectionRecord): Paper['totals'] {
   const spent = safeguards?.agreement?.numbers ?? []
   return (paper?.totals ?? []).filter(({ registrar, number }) => number > (spent[registrar] ?? 0))
 }
 
-/** Returns the result on paper; undefined if too few registrars have agreed on totals that the roll can give. */
+/**
+ * Returns the result on paper; undefined if too few registrars have agreed on totals that the roll can give.
+ */
 export function agreedTotals(record: ElectionRecord): PaperTotals | undefined {
   return record.safeguards === undefined ? agreementOf(record)?.totals : record.safeguards.agreement?.totals
 }
 
-/** Returns the agreement by the rule of older versions: the only totals on which enough latest statements agree. */
+/**
+ * Returns the agreement by the rule of older versions: the only totals on which enough latest statements
+ * agree.
+ */
 export function agreementOf(record: ElectionRecord): PaperAgreement | undefined {
   const all = (record.paper?.totals ?? []).map(({ totals }) => totals)
   const agreed = all.filter(

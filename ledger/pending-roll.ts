@@ -1,9 +1,10 @@
 /**
- * A roll while its registrar publishes it. Its chunks have one common hash and may come in any order. The roll is complete when all chunks
- * are there, and accepted when enough registrars have signed it (T11).
+ * A roll while its registrar publishes it. Its chunks have one common hash and may come in any order. The
+ * roll is complete when all chunks are there, and accepted when enough registrars have signed it (T11).
  *
- * A roll of a million voters must not slow down a single block. So each chunk, when it arrives, adds its part of the Merkle tree and of the
- * hash of Belenios' list. The last chunk then causes little more work than the others.
+ * A roll of a million voters must not slow down a single block. So each chunk, when it arrives, adds its part
+ * of the Merkle tree and of the hash of Belenios' list. The last chunk then causes little more work than the
+ * others.
  */
 import { sha256 as nobleSha256 } from '@noble/hashes/sha2.js'
 import { equalBytes, ok, type Result, refuse, toHex, utf8 } from '../base/index.ts'
@@ -30,7 +31,10 @@ export interface PendingRoll {
   readonly roll?: Roll
 }
 
-/** The hash of the first part of Belenios' list, up to the first missing chunk. Every change makes a new object. */
+/**
+ * The hash of the first part of Belenios' list, up to the first missing chunk. Every change makes a new
+ * object.
+ */
 interface ListPrefix {
   readonly next: number
   readonly hash: ReturnType<typeof nobleSha256.create>
@@ -133,7 +137,10 @@ export function progressOf(pending: PendingRoll): RollProgress {
   }
 }
 
-/** Splits a roll into unsigned chunks within the limits. `entries` may have any order. A roll that replaces another needs `withStep`. */
+/**
+ * Splits a roll into unsigned chunks within the limits. `entries` may have any order. A roll that replaces
+ * another needs `withStep`.
+ */
 export function splitRoll(
   uuid: string,
   registrar: Uint8Array,

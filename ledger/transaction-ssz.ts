@@ -1,12 +1,13 @@
 /**
  * The bytes of transactions.
  *
- * On the wire and in blocks, a transaction begins with one byte for its kind. After it, a ballot has its compact form and evidence has its
- * SSZ. All others have a signature of 64 bytes and the SSZ of the body. The signed form is different: domain tag, network id, kind, SSZ of
- * the body (T15). docs/protocol.md describes both forms, and test vectors pin them.
+ * On the wire and in blocks, a transaction begins with one byte for its kind. After it, a ballot has its
+ * compact form and evidence has its SSZ. All others have a signature of 64 bytes and the SSZ of the body. The
+ * signed form is different: domain tag, network id, kind, SSZ of the body (T15). docs/protocol.md describes
+ * both forms, and test vectors pin them.
  *
- * Protocol version 4 adds fields to five kinds. A transaction that has such a field is in its *longer form*, which has a
- * first byte of its own. Without one it keeps the bytes of the older versions.
+ * Protocol version 4 adds fields to five kinds. A transaction that has such a field is in its *longer form*,
+ * which has a first byte of its own. Without one it keeps the bytes of the older versions.
  */
 import { assert, concat, ok, refuse, utf8 } from '../base/index.ts'
 import * as ssz from '../base/ssz/index.ts'
@@ -19,7 +20,10 @@ import { DRAFT, FACTOR_PROOF, PAPER_TOTALS } from './record.ts'
 import type { Transaction, TransactionKind, TransactionOf } from './transaction.ts'
 
 export type Unsigned<T> = T extends { signature: Uint8Array } ? Omit<T, 'signature'> : never
-/** Any transaction with its author's signature. A ballot has the voter's Belenios signature instead, and evidence has no author. */
+/**
+ * Any transaction with its author's signature. A ballot has the voter's Belenios signature instead, and
+ * evidence has no author.
+ */
 export type AuthoredTransaction = Extract<Transaction, { readonly signature: Uint8Array }>
 export type UnsignedTransaction = Unsigned<Transaction>
 
@@ -61,7 +65,10 @@ const bodyOf = <T extends object>(fields: ssz.Fields<NoInfer<T>>): ssz.Codec<T> 
   ssz.codecOf(ssz.container<T>(fields), limits.MAX_TRANSACTION_BYTES - 1 - SIGNATURE_BYTES)
 
 const UUID = ssz.textUpTo(limits.MAX_UUID_LENGTH)
-/** The first fields of each transaction of a registrar, of the work on a batch of tickets, and of each step of a ceremony. */
+/**
+ * The first fields of each transaction of a registrar, of the work on a batch of tickets, and of each step of
+ * a ceremony.
+ */
 const OFFICE = { uuid: UUID, registrar: ssz.BYTES32 }
 const BATCH = { uuid: UUID, trustee: ssz.BYTES32, batch: ssz.UINT32, step: ssz.UINT16 }
 const ACT = { uuid: UUID, trustee: ssz.BYTES32, attempt: ssz.UINT16 }
@@ -231,7 +238,10 @@ export const decodeTransaction: ssz.Decode<Transaction> = (bytes) => {
     : refuse('malformed', 'the longer form of a transaction that does not need it')
 }
 
-/** The 32-byte id of a transaction: for a ballot its Belenios id, otherwise SHA-256 of a domain tag and the encoded transaction. */
+/**
+ * The 32-byte id of a transaction: for a ballot its Belenios id, otherwise SHA-256 of a domain tag and the
+ * encoded transaction.
+ */
 export function transactionId(transaction: Transaction): Uint8Array {
   if (transaction.kind === 'ballot') return ballotId(transaction.ballot)
   return sha256(concat(ID_DOMAIN, encodeTransaction(transaction)))

@@ -43,8 +43,8 @@ export function rollsOf({ roll, rolls }: ElectionRecord): readonly SignedRoll[] 
 }
 
 /**
- * Returns the complete rolls of other registrars that this clerk has not signed. If the clerk has signed the only one,
- * returns that. Only one roll can be accepted, so the clerk may have to give up an own one.
+ * Returns the complete rolls of other registrars that this clerk has not signed. If the clerk has signed the
+ * only one, returns that. Only one roll can be accepted, so the clerk may have to give up an own one.
  */
 export function foreignRolls({ election, registrar }: Situation): readonly SignedRoll[] {
   if (election === undefined || registrar === undefined) return []
@@ -62,7 +62,10 @@ function hasOthersCodes(situation: Situation): boolean {
   return foreignRolls(situation).length > 0 && hasPublished !== true
 }
 
-/** Whether the clerk has published codes with the same key, but from another desk. Only that one has the codes. */
+/**
+ * Whether the clerk has published codes with the same key, but from another desk. Only that one has the
+ * codes.
+ */
 function hasCodesElsewhere({ election, files, registrar }: Situation): boolean {
   const rolls = election === undefined ? [] : rollsOf(election.record)
   return (
@@ -71,7 +74,10 @@ function hasCodesElsewhere({ election, files, registrar }: Situation): boolean {
   )
 }
 
-/** Returns whether the clerk can make codes although another registrar has published some. Otherwise one false roll would stop all desks. */
+/**
+ * Returns whether the clerk can make codes although another registrar has published some. Otherwise one false
+ * roll would stop all desks.
+ */
 export function mayMakeCodes(situation: Situation): boolean {
   const { election, files } = situation
   const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined

@@ -58,13 +58,16 @@ function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}
   const task = tasksOf(situation).find(({ id }) => id === 'codes')
   const back = [linkTo('election', { election: uuid }), texts.draft.toTasks] as const
   const report = workReport(visit, linkTo('codes', { election: uuid }))
-  if (!isToDo(situation))
+  if (!isToDo(situation)) {
+    const standing = task?.obstacle === undefined ? t.done : texts.elections.obstacles[task.obstacle]
+    const files = situation.files.roll === undefined ? undefined : filesHtml(texts, uuid)
     return {
       title: t.title,
       back,
-      body: html`${report}<p class="panel">${task?.state === 'awaited' ? t.ofOthers : task?.obstacle === undefined ? t.done : texts.elections.obstacles[task.obstacle]}</p>
-${situation.files.roll === undefined ? undefined : filesHtml(texts, uuid)}<p><a class="button" href="${back[0]}">${texts.continue}</a></p>`,
+      body: html`${report}<p class="panel">${task?.state === 'awaited' ? t.ofOthers : standing}</p>
+${files}<p><a class="button" href="${back[0]}">${texts.continue}</a></p>`,
     }
+  }
   const count = journal.voters?.voters ?? 0
   return {
     title: t.title,
@@ -109,7 +112,10 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   return { goTo: place }
 }
 
-/** Makes the codes in a new directory, and returns the path of their roll. The directory appears only when it is complete. */
+/**
+ * Makes the codes in a new directory, and returns the path of their roll. The directory appears only when it
+ * is complete.
+ */
 export async function writeCodes(
   { folder: desk }: Visit,
   { uuid, path }: ElectionFolder,

@@ -1,4 +1,7 @@
-/** A second registrar compares the people on a published roll with its own list of voters, keeps the register, and signs. */
+/**
+ * A second registrar compares the people on a published roll with its own list of voters, keeps the register,
+ * and signs.
+ */
 
 import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -33,7 +36,10 @@ export const comparePage: Page = {
 /** Maximum number of names that the page shows of each kind of difference. */
 const NAMES_SHOWN = 20
 
-/** Returns what this registrar can do: sign, only keep the register of a roll that is accepted already, or nothing. */
+/**
+ * Returns what this registrar can do: sign, only keep the register of a roll that is accepted already, or
+ * nothing.
+ */
 export async function comparingOf(election: ElectionVisit): Promise<'sign' | 'keep' | undefined> {
   const { situation } = election
   const task = tasksOf(situation).find(({ id }) => id === 'compare')
@@ -60,7 +66,8 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
     const isSigned = roll?.signers.some((one) => equalBytes(one, situation.registrar!)) === true
     return {
       ...common,
-      body: html`${workReport(visit, place)}<p class="panel">${isSigned ? t.done : t.notNeeded}</p><p><a class="button" href="${common.back[0]}">${texts.continue}</a></p>`,
+      body: html`${workReport(visit, place)}<p class="panel">${isSigned ? t.done : t.notNeeded}</p>
+<p><a class="button" href="${common.back[0]}">${texts.continue}</a></p>`,
     }
   }
   const voters = linkTo('voters', { election: uuid })
@@ -70,11 +77,13 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
       body: html`<p>${t.listFirst}</p><p><a class="button" href="${voters}">${texts.elections.tasks.voters}</a></p>`,
     }
   const publisher = rolls.map((one) => situation.nameOf(one.publisher)).join(' / ')
+  const twoLists = html`<p class="panel">${t.twoLists(publisher)}</p>`
+  const ownCodes = html`<p><a href="${linkTo('codes', { election: uuid })}">${t.ownCodes}</a></p>`
   return {
     ...common,
     body: html`${workReport(visit, place)}${differencesHtml(visit, place)}
 <p>${comparing === 'sign' ? t.story(publisher, journal.voters.voters) : t.keepStory}</p>
-${situation.files.roll === undefined || comparing === 'keep' ? undefined : html`<p class="panel">${t.twoLists(publisher)}</p>`}
+${situation.files.roll === undefined || comparing === 'keep' ? undefined : twoLists}
 ${election.custody}
 <h2>${t.limits}</h2><p>${t.limitsStory(publisher)}</p><ul>${t.limitsList.map((one) => html`<li>${one}</li>`)}</ul>
 ${fileForm(
@@ -84,7 +93,7 @@ ${field({ name: 'register', label: t.register, hint: t.registerHint, type: 'file
 ${passphraseField(texts, 'registrar', mistakes)}
 ${actions(button(comparing === 'sign' ? t.sign : t.keep))}`,
 )}
-${mayMakeCodes(situation) ? html`<p><a href="${linkTo('codes', { election: uuid })}">${t.ownCodes}</a></p>` : undefined}`,
+${mayMakeCodes(situation) ? ownCodes : undefined}`,
   }
 }
 
@@ -98,8 +107,11 @@ function differencesHtml({ texts, work }: Visit, place: string): Html | undefine
     [texts.compare.missing, missing],
     [texts.voters.changed, reweighted],
   ] as const
-  const some = (names: readonly string[]): Html =>
-    html`${names.length}${names.slice(0, NAMES_SHOWN).map((name) => html`<br>${foreign(name)}`)}${names.length > NAMES_SHOWN ? html`<br>…` : undefined}`
+  const some = (names: readonly string[]): Html => {
+    const first = names.slice(0, NAMES_SHOWN).map((name) => html`<br>${foreign(name)}`)
+    const more = names.length > NAMES_SHOWN ? html`<br>…` : undefined
+    return html`${names.length}${first}${more}`
+  }
   return facts(kinds.filter(([, names]) => names.length > 0).map(([kind, names]) => [kind, some(names)]))
 }
 
@@ -151,7 +163,9 @@ async function exchangeList(
   return { ...options, voters: join(folder.path, file), register: [keptPath(folder, hash)] }
 }
 
-/** Compares the files of the other registrar, and keeps them only if they agree. Returns the path of the roll. */
+/**
+ * Compares the files of the other registrar, and keeps them only if they agree. Returns the path of the roll.
+ */
 async function compareAndKeep(
   { town }: Visit,
   { uuid, folder, journal }: ElectionVisit,

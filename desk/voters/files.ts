@@ -5,6 +5,8 @@ import type { Texts } from '../texts/en.ts'
 
 /** Offers the two files that the other registrars need. */
 export function filesHtml({ codes: t }: Texts, uuid: string): Html {
-  return html`<p>${t.forOthers}</p><p><a class="button secondary" href="${linkTo('roll', { election: uuid })}">${t.saveRoll}</a></p>
-<p>${t.registerStory}</p><p><a class="button secondary" href="${linkTo('roll', { election: uuid, register: 1 })}">${t.saveRegister}</a></p>`
+  const roll = linkTo('roll', { election: uuid })
+  const register = linkTo('roll', { election: uuid, register: 1 })
+  return html`<p>${t.forOthers}</p><p><a class="button secondary" href="${roll}">${t.saveRoll}</a></p>
+<p>${t.registerStory}</p><p><a class="button secondary" href="${register}">${t.saveRegister}</a></p>`
 }

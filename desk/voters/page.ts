@@ -1,4 +1,7 @@
-/** Brings the list of voters: shows how the desk understands the file, asks what is not clear, and takes it over only when the clerk agrees. */
+/**
+ * Brings the list of voters: shows how the desk understands the file, asks what is not clear, and takes it
+ * over only when the clerk agrees.
+ */
 
 import { utf8 } from '../../base/index.ts'
 import { exchangeIn } from '../../election/any/index.ts'
@@ -39,11 +42,15 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   if (offered !== undefined && !isFixed(election.situation)) {
     const view = await viewList(folder, offered)
     const earlier = voters && (await viewList(folder, voters)).list
+    const before = earlier?.ok ? earlier.value : undefined
+    const shownList = view.list.ok
+      ? understood(visit, election, view.list.value, mistakes, before)
+      : refused(visit, view)
     return {
       title: t.isRight,
       back,
       mistakes,
-      body: html`${report}${view.list.ok ? understood(visit, election, view.list.value, mistakes, earlier?.ok ? earlier.value : undefined) : refused(visit, view)}
+      body: html`${report}${shownList}
 ${optionsForm(texts, uuid, view, offered.options, !view.list.ok)}
 ${form('voters', html`${hidden('election', uuid)}${button(t.other, 'discard', 'plain')}`)}`,
     }
@@ -57,7 +64,8 @@ ${form('voters', html`${hidden('election', uuid)}${button(t.other, 'discard', 'p
     title: t.title,
     back,
     mistakes,
-    body: html`${report}<p class="lead">${t.taken(voters.voters)}</p>${list.ok ? firstRows(visit, list.value) : undefined}
+    body: html`${report}<p class="lead">${t.taken(voters.voters)}</p>
+${list.ok ? firstRows(visit, list.value) : undefined}
 ${
   areMade
     ? html`<p class="panel">${t.isFixed}</p>`
@@ -148,7 +156,8 @@ ${warning === undefined ? undefined : html`<p class="panel" lang="en">${warning}
 ${left.length === 0 ? undefined : html`<p class="panel">${texts.enrolment.noExchange(left.join(', '))}</p>`}
 ${form(
   'voters',
-  html`${hidden('election', election.uuid)}${hidden('seen', versionOf(election.journal.offered))}${taking(visit, election, voters.length, mistakes)}`,
+  html`${hidden('election', election.uuid)}${hidden('seen', versionOf(election.journal.offered))}
+${taking(visit, election, voters.length, mistakes)}`,
 )}`
 }
 
@@ -212,7 +221,10 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   return { goTo: address }
 }
 
-/** Takes over the list that the clerk has seen. If another window has changed it meanwhile, the clerk sees it again. */
+/**
+ * Takes over the list that the clerk has seen. If another window has changed it meanwhile, the clerk sees it
+ * again.
+ */
 async function taken(visit: Visit, election: ElectionVisit, sent: Form): Promise<Answer> {
   const { uuid, folder, journal, situation } = election
   const { offered } = journal

@@ -1,4 +1,6 @@
-/** Rolls: registrars check the public credentials of an election, publish them on the chain, and co-sign them. */
+/**
+ * Rolls: registrars check the public credentials of an election, publish them on the chain, and co-sign them.
+ */
 import { equalBytes, toHex } from '../../base/index.ts'
 import { type Custody, custodyOf } from '../../client/index.ts'
 import { exchangeIn } from '../../election/any/index.ts'
@@ -81,7 +83,9 @@ export function warnOfWeights(
   return report
 }
 
-/** Publishes a roll and signs it. If the election has exchanges, it must be the roll that follows from them. */
+/**
+ * Publishes a roll and signs it. If the election has exchanges, it must be the roll that follows from them.
+ */
 export async function publishRollFile(
   uuid: string,
   file: string,
@@ -112,7 +116,10 @@ export async function publishRollFile(
   })
 }
 
-/** Co-signs a roll that another registrar published. The registrar must give the file, so that nobody signs a roll that they do not have. */
+/**
+ * Co-signs a roll that another registrar published. The registrar must give the file, so that nobody signs a
+ * roll that they do not have.
+ */
 export async function signRollFile(
   uuid: string,
   file: string,
@@ -143,7 +150,10 @@ export async function signRollFile(
   })
 }
 
-/** Before a registrar signs a roll, shows who can decrypt, and compares it with the exchanges. Returns whether it did. */
+/**
+ * Before a registrar signs a roll, shows who can decrypt, and compares it with the exchanges. Returns whether
+ * it did.
+ */
 async function requireRight(
   { client }: Connection,
   uuid: string,
@@ -235,7 +245,9 @@ interface Standing {
   readonly signers: readonly Uint8Array[]
 }
 
-/** Undefined if no registrar has published the whole roll. An unfinished one may be anything under this hash. */
+/**
+ * Undefined if no registrar has published the whole roll. An unfinished one may be anything under this hash.
+ */
 function standingOf({ roll: accepted, rolls }: ElectionRecord, { hash }: RollFile): Standing | undefined {
   if (accepted !== undefined && equalBytes(accepted.hash, hash))
     return { accepted: true, signers: accepted.signers }
@@ -276,7 +288,10 @@ export interface CheckedRoll extends Comparison {
   }
 }
 
-/** Makes the checks that a registrar makes before signing: of the file itself, against the list of voters, and against the chain. */
+/**
+ * Makes the checks that a registrar makes before signing: of the file itself, against the list of voters, and
+ * against the chain.
+ */
 export async function checkRoll(file: string, options: RollCheckOptions, desk: Desk): Promise<CheckedRoll> {
   const { election: uuid } = options
   const roll = await readRoll(file)

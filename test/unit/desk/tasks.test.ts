@@ -16,6 +16,8 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger-builders.ts'
+import { aNewestChain } from '../../support/newest-chain.ts'
+import { rollChunksBy, rollSignatureBy } from '../../support/roll-builders.ts'
 
 const DRAFT = aDraft()
 const FILES: DeskFiles = { hasDraft: true, isDraftComplete: true, isPrinted: false }
@@ -129,6 +131,18 @@ describe('the tasks of an election', () => {
     assert.equal(lineOf(second, 'codes'), 'codes: done')
     assert.equal(lineOf(second, 'compare'), 'compare: todo')
     assert.equal(lineOf(second, 'letters'), 'letters: blocked roll-not-accepted')
+  })
+
+  it('let a registrar who has signed one roll compare a later one of another registrar', () => {
+    const chain = aNewestChain()
+    const { uuid } = DRAFT
+    const third = { registrar: keyOf('registrar 3') }
+    extend(chain, [aPreparation(chain.networkId, DRAFT, aRoll(3)).draft])
+    extend(chain, rollChunksBy(chain, uuid, 'registrar 1', 3))
+    extend(chain, [rollSignatureBy(chain, uuid, 'registrar 3', 3)])
+    assert.equal(lineOf(aSituation(chain, { voters: 4 }, third), 'compare'), 'compare: done')
+    extend(chain, rollChunksBy(chain, uuid, 'registrar 2', 4))
+    assert.equal(lineOf(aSituation(chain, { voters: 4 }, third), 'compare'), 'compare: todo')
   })
 
   it('never lead to codes or letters after the registrars have accepted another list', () => {

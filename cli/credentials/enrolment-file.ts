@@ -44,7 +44,10 @@ export interface EnrolmentFile extends Pick<PreparedLogIn, 'nonce' | 'hidesWhoVo
   /** How to reach that office. */
   readonly contact?: string
   readonly closesAt: number
-  /** The desk of the log-in, from the hand-in until most desks have stored the entry. The next log-in needs a new credential. */
+  /**
+   * The desk of the log-in, from the hand-in until most desks have stored the entry. The next log-in needs a new
+   * credential.
+   */
   readonly failedAt?: string
   /** Empty until a desk has stored the entry. */
   readonly receipts: readonly DeskReceipt[]

@@ -22,7 +22,8 @@ export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: stri
 export function otherLogIn(desk: string): OfficeError {
   return new OfficeError(
     'token-invalid',
-    `the log-in through ${desk} was not made for your credential, so nothing was sent. Tell the registrars, and repeat the command with another desk first after --log-in`,
+    `the log-in through ${desk} was not made for your credential, so nothing was sent. ` +
+      'Tell the registrars, and repeat the command with another desk first after --log-in',
   )
 }
 
@@ -41,7 +42,8 @@ export async function markAsSent(out: string, file: EnrolmentFile, desk: string)
 export function sayHandedIn(out: string, file: EnrolmentFile, context: Context): void {
   const { election, hidesWhoVotes, closesAt, receipts } = file
   context.say(
-    `The credential in ${out} was handed in before, and ${count(registrarsIn(receipts), 'desk')} stored it. Nothing was sent now.`,
+    `The credential in ${out} was handed in before, and ${count(registrarsIn(receipts), 'desk')} stored it. ` +
+      'Nothing was sent now.',
     'To enrol again, repeat the command with another --out.',
   )
   const desks = receipts.map(({ desk }) => desk)

@@ -260,7 +260,9 @@ async function sayWhatNow(
   const desks = registrarsIn(receipts)
   if (2 * desks <= draft.registrars.length)
     context.warn(
-      `the election has ${draft.registrars.length} registrars. If more of them have published a desk, enrol again with another --out and all desks after --log-in: one desk can conceal the others`,
+      `the election has ${draft.registrars.length} registrars. ` +
+        'If more of them have published a desk, enrol again with another --out and all desks after --log-in: ' +
+        'one desk can conceal the others',
     )
   const state = isSure ? 'You have enrolled' : 'A desk has refused your entry, so you may not be enrolled'
   context.say(
@@ -273,7 +275,8 @@ async function sayWhatNow(
       ? 'The registrars cannot see whether you vote, only that you have enrolled: the trustees shuffle all credentials before they are on the roll.'
       : 'The registrars can see whether you vote, but not what: they know which credential is yours.',
     '',
-    `Until ${localTime(closesAt)} you can enrol again, for example if you lose the file. The newest entry that most desks have counts.`,
+    `Until ${localTime(closesAt)} you can enrol again, for example if you lose the file. ` +
+      'The newest entry that most desks have counts.',
     `Then, before the vote opens on ${localTime(draft.opensAt)}, check that you are on the roll:`,
     `  psephos credentials check ${uuid} --credential ${out} ...`,
   )

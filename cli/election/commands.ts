@@ -72,7 +72,8 @@ The life of an election:
   frozen      the key and the roll are ready; nothing can change any more
   open        voters can cast ballots: opensAt <= block time < closesAt
   sorting     closed; the ballots of voters who voted on paper are taken off the board (only if there are many)
-  decrypting  the trustees decrypt the sum, or shuffled rankings and grades; it takes the threshold and every mandatory trustee.
+  decrypting  the trustees decrypt the sum, or shuffled rankings and grades; \
+it takes the threshold and every mandatory trustee.
               Rankings and grades have no sum: the trustees shuffle the ballots in turns, then decrypt each of them
   tallied     the result is ready
   abandoned   the election could not open; \`show\` says why
@@ -88,7 +89,8 @@ const DRAFT_HELP = `
 FILE is a JSON object with these fields; any other field is an error:
   name, questions          the name, and the questions (see below)
   opensAt, closesAt        2027-05-02T08:00:00+02:00, or +10m for ten minutes from now (s, m, h, d)
-  description, administrator, credentialAuthority      texts (optional); readers mark names that are not the certified ones
+  description, administrator, credentialAuthority      texts (optional); \
+readers mark names that are not the certified ones
   translations             for other languages: {de: {"Yes": "Ja"}}, each text by its original (optional)
   registrars               names, as psephos governance show lists them (default: all)
   registrarThreshold       how many of them must sign the roll (default: more than half)

@@ -45,7 +45,8 @@ export async function runList(options: NetworkOptions, context: Context): Promis
   context.say(
     omitted === 0
       ? `\nThis list is complete, as certified at height ${height}.`
-      : `\nThis list leaves out ${omitted} older elections that have ended. psephos election show ID shows any of them.`,
+      : `\nThis list leaves out ${omitted} older elections that have ended. ` +
+          'psephos election show ID shows any of them.',
   )
   const views = elections.map(({ uuid, name, phase, roll, ballots, voted }) => {
     const exchangeFor = exchanges.get(uuid)

@@ -95,7 +95,8 @@ function defineCreate(genesis: Command): void {
     .option('--out <file>', 'the file to write', 'genesis.json')
     .explain(`
 The same name, protocol version and cards, in any order, give the same bytes on every machine. So anybody can check the
-file: \`psephos genesis show\` names its version. Releases up to 0.5 made version 1 by default, so check their files with
+file: \`psephos genesis show\` names its version. \
+Releases up to 0.5 made version 1 by default, so check their files with
 --protocol 1.
 
 Choose an older version only if a founder cannot install this release: in versions 1 to 3, one trustee can falsify a

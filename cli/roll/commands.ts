@@ -66,7 +66,8 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
     .option(...WITHOUT_ABANDONED)
     .explain(COMPARING)
     .examples(
-      'psephos roll check letters/roll.json --voters voters.csv --register letters/register.csv --election UUID --home ./town/node-1',
+      'psephos roll check letters/roll.json --voters voters.csv ' +
+        '--register letters/register.csv --election UUID --home ./town/node-1',
     )
     .runs(async () => (await import('./roll.ts')).runCheck)
   roll
@@ -83,7 +84,8 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
     .timeout()
     .explain(`${SIGNING}
 
-Until a roll is accepted, you can publish another one, which replaces yours. The other registrars must then sign again.`)
+Until a roll is accepted, you can publish another one, which replaces yours. \
+The other registrars must then sign again.`)
     .examples('psephos roll publish UUID letters/roll.json --key ./town/registrar-1.key --home ./town/node-1')
     .runs(async () => (await import('./roll.ts')).runPublish)
   roll
@@ -100,7 +102,8 @@ Until a roll is accepted, you can publish another one, which replaces yours. The
     .timeout()
     .explain(SIGNING)
     .examples(
-      'psephos roll sign UUID roll.json --voters voters.csv --register register.csv --key ./town/registrar-2.key --home ./town/node-2',
+      'psephos roll sign UUID roll.json --voters voters.csv ' +
+        '--register register.csv --key ./town/registrar-2.key --home ./town/node-2',
     )
     .runs(async () => (await import('./roll.ts')).runSign)
   roll

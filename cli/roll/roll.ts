@@ -61,7 +61,8 @@ function comparedText(compared: CheckedRoll['compared'], list: string | undefine
     case 'people':
       return [
         `By the register, each credential belongs to a different person in ${list}, with the right weight.`,
-        'This does not show that these people have their credentials, or that the maker of the credentials has deleted them.',
+        'This does not show that these people have their credentials, ' +
+          'or that the maker of the credentials has deleted them.',
       ]
   }
 }
@@ -95,10 +96,13 @@ function report(
   const { accepted, signatures, registrarThreshold, compared, isExchanged } = signed
   const voters = roll.entries.length
   const hash = toHex(roll.hash)
+  const lists = isExchanged ? '' : '--voters LIST --register REGISTER '
+  const missing = registrarThreshold - signatures
   context.say(
     accepted
       ? `The roll of election ${election} is accepted: ${voters} voters, hash ${hash}.`
-      : `The roll of election ${election} is complete; ${registrarThreshold - signatures} more registrars must sign it: psephos roll sign ${election} FILE ${isExchanged ? '' : '--voters LIST --register REGISTER '}--key REGISTRAR.key ...`,
+      : `The roll of election ${election} is complete; ${missing} more registrars must sign it: ` +
+          `psephos roll sign ${election} FILE ${lists}--key REGISTRAR.key ...`,
     ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
   )
   context.end({ ok: true, election, voters, hash, ...signed })
@@ -120,8 +124,9 @@ export async function runStrike(
   const { named = 0, struck = 0, withdrawn = 0 } = record.paper ?? {}
   const { waiting = 0, absent = 0 } = record.tickets ?? {}
   const undecided = undecidedStrikes(record)
+  const outcome = lists === 0 ? 'You had already struck off all of them.' : 'Done, and final.'
   context.say(
-    `\n${lists === 0 ? 'You had already struck off all of them.' : 'Done, and final.'} In all, ${votersAre(struck)} struck off now; ${withdrawn} of them had cast a ballot.`,
+    `\n${outcome} In all, ${votersAre(struck)} struck off now; ${withdrawn} of them had cast a ballot.`,
     ...(waiting === 0
       ? []
       : [

@@ -60,7 +60,8 @@ function waitingText({ kind, election, name, voters, closedAt, hash, reason }: W
   if (kind === 'ceremony')
     return [
       `${name} (${election}): the key ceremony, which an earlier release of psephos began`,
-      '  Allow it only if the election with this id has never opened. Check the id with its administrator. If the election has opened, this is a made-up ceremony, and the answer can reveal its key.',
+      '  Allow it only if the election with this id has never opened. Check the id with its administrator. ' +
+        'If the election has opened, this is a made-up ceremony, and the answer can reveal its key.',
     ].join('\n')
   if (kind === 'tickets')
     return [

@@ -25,9 +25,15 @@ export const SUBMIT_BATCH_MAX = 8
 export const SUBMIT_BATCH_BYTES_MAX: number = 512 * 1024
 /** Elections in one answer: ten times the number for which a network is designed. */
 export const ELECTIONS_MAX = 10_000
-/** Maximum length of a list that a client reads whole: three full answers. Of a longer one it reads the live and the newest elections. */
+/**
+ * Maximum length of a list that a client reads whole: three full answers. Of a longer one it reads the live and the
+ * newest elections.
+ */
 export const WHOLE_LIST_MAX: number = 3 * 4096
-/** Smallest piece of a list, except for its last one: an answer has room for more elections, and the longest whole list needs 48 pieces. */
+/**
+ * Smallest piece of a list, except for its last one: an answer has room for more elections, and the longest whole list
+ * needs 48 pieces.
+ */
 export const ELECTIONS_PIECE_MIN = 256
 /** Electorates of a poll that are read at once. A poll of a few communes takes one round, and each read asks two peers. */
 export const ELECTORATES_AT_ONCE = 4

@@ -44,13 +44,18 @@ export interface Answers<T> {
 
 /** The peers that a client talks to. */
 export interface Peers {
-  /** Asks `enough` peers at a time until there are `enough` credible answers or no peer is left that answers in time. */
+  /**
+   * Asks `enough` peers at a time until there are `enough` credible answers or no peer is left that answers in time.
+   */
   ask<T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>>
   /** Connects to this many peers, so that a later question to them does not wait for it. Returns at once and never fails. */
   greet(count: number): void
   /** Never asks this peer again. */
   leaveOut(peer: PeerName, detail: string): void
-  /** Discards this peer's answer to the current question, because the peer did not send what is needed to verify it. Returns the undo. */
+  /**
+   * Discards this peer's answer to the current question, because the peer did not send what is needed to verify it.
+   * Returns the undo.
+   */
   doubt(peer: PeerName, detail: string): () => void
   /** Waits for a short answer of one peer on behalf of another. Rejects after the grace; the request goes on. */
   promptly<T>(answer: Promise<T>): Promise<T>

@@ -17,7 +17,10 @@ interface AnyQuestion<T> {
   readonly signal?: AbortSignal | undefined
 }
 
-/** A request, and the check that makes an answer credible. A refusal means that the peer lies; if the check throws, the peer counts as silent. */
+/**
+ * A request, and the check that makes an answer credible. A refusal means that the peer lies; if the check throws, the
+ * peer counts as silent.
+ */
 export interface Question<T> extends AnyQuestion<T> {
   readonly chunksMax: number
   readonly bytesMax: number
@@ -33,7 +36,9 @@ export interface Question<T> extends AnyQuestion<T> {
 /** A request whose whole answer is kept in memory. */
 export type ShortQuestion = Omit<Question<unknown>, 'check' | 'onAnswer' | 'settles'>
 
-/** A question whose answer is too long to keep in memory. It is checked while it arrives, and `read` limits its time. */
+/**
+ * A question whose answer is too long to keep in memory. It is checked while it arrives, and `read` limits its time.
+ */
 export interface LongQuestion<T> extends AnyQuestion<T> {
   readonly read: (chunks: AsyncIterator<Uint8Array>, peer: PeerName) => Promise<Result<T, Refusal>>
 }

@@ -31,8 +31,9 @@ export function methodText(question: NumbersQuestion, { texts, number }: CountWo
 }
 
 /**
- * Explains the ballots for a question by the method that it states. Without a known one, shows how many ballots gave each
- * answer which number. So it does with `hasPaper`, because rounds, places and winners of a part of the ballots mislead.
+ * Explains the ballots for a question by the method that it states. Without a known one, shows how many ballots gave
+ * each answer which number. So it does with `hasPaper`, because rounds, places and winners of a part of the ballots
+ * mislead.
  */
 export function explainNumbers(
   question: NumbersQuestion,

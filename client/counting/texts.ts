@@ -79,8 +79,9 @@ export const COUNT_TEXTS = {
   numbersGiven: 'How many ballots gave each answer which number',
   over: (number: string) => `over ${number}`,
 
-  onPaper:
-    'No winner can be named from these ballots alone. People also voted on paper, and their rankings and grades must be counted together with the electronic ones.',
+  onPaper: ('No winner can be named from these ballots alone. ' +
+    'People also voted on paper, ' +
+    'and their rankings and grades must be counted together with the electronic ones.') as string,
   paperUnknown:
     'This count has only the electronic ballots. If people also voted on paper, it does not decide who wins.',
 }

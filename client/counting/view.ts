@@ -22,8 +22,8 @@ export function countView({ answers, method, outcome, grades }: Counted): object
 }
 
 /**
- * The ballots for a question, counted by the method that it states. Without a known one, and in an exchange, there is only
- * their number. With `hasPaper`, `lacksPaperBallots` says that `winners` are not those of the election.
+ * The ballots for a question, counted by the method that it states. Without a known one, and in an exchange, there is
+ * only their number. With `hasPaper`, `lacksPaperBallots` says that `winners` are not those of the election.
  */
 export function numbersView(question: NumbersQuestion, ballots: Numbers, hasPaper = false): object {
   if (exchangeIn([question]) !== undefined) return { exchanged: ballots.length }

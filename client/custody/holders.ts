@@ -75,7 +75,9 @@ function isSameHolder(a: KeyHolder, b: KeyHolder): boolean {
   return a.name === b.name
 }
 
-/** Maximum number of characters of a name that the administrator chose, so that it cannot push its mark out of sight. */
+/**
+ * Maximum number of characters of a name that the administrator chose, so that it cannot push its mark out of sight.
+ */
 const NAME_MAX = 64
 
 /** Removes line breaks, changes of direction and quotation marks, with which a name could hide the words around it. */

@@ -1,4 +1,6 @@
-/** The texts that say who can decrypt, in English. Other languages have the same form (`pages/parts/custody/texts/`). */
+/**
+ * The texts that say who can decrypt, in English. Other languages have the same form (`pages/parts/custody/texts/`).
+ */
 
 /** Texts by name; functions where names or numbers come in, as they are written in this language. */
 export const CUSTODY_TEXTS = {
@@ -17,15 +19,17 @@ export const CUSTODY_TEXTS = {
   both: (mandatory: string, needed: string, all: string, names: string): string =>
     `To decrypt, it takes ${mandatory}, and any ${needed} of these ${all} trustees: ${names}.`,
   together: 'If they broke the rules together, they could read every ballot.',
-  someOutside:
-    'Outside trustees are not the network’s own. The administrator chose their names, and the network does not know who holds their keys.',
+  someOutside: ('Outside trustees are not the network’s own. ' +
+    'The administrator chose their names, and the network does not know who holds their keys.') as string,
   revealed: 'If only one person votes, or all vote alike, the result itself shows how they voted.',
   oneRegistrar: (names: string): string =>
-    `One registrar alone can decide who is on the list of voters, who counts as having voted on paper, and the totals of the paper ballots: ${names}.`,
+    'One registrar alone can decide who is on the list of voters, ' +
+    `who counts as having voted on paper, and the totals of the paper ballots: ${names}.`,
   claimedAdministrator: (name: string): string =>
     `The election calls its administrator “${name}”. The network has not confirmed this name.`,
   claimedAuthority: (name: string, registrars: string): string =>
-    `The election says that “${name}” makes the voting codes. The network has not confirmed this. The registrars are: ${registrars}.`,
+    `The election says that “${name}” makes the voting codes. ` +
+    `The network has not confirmed this. The registrars are: ${registrars}.`,
 }
 
 /** The form of the texts in every language. */

@@ -98,5 +98,9 @@ function problemOf({ record }: CertifiedElection, election: CertifiedElection): 
     return `letters can be exchanged from ${isoTime(draft.opensAt)} to ${isoTime(draft.closesAt)}; come back then`
   if (phase === 'abandoned')
     return `the exchange was abandoned (${reason}), so this letter is void. Ask the registrars: they send a new one, or say how you can vote`
-  return `letters could be exchanged until ${isoTime(draft.closesAt)}. If you have exchanged yours, vote with the credential that your device has stored, in election ${uuid} from ${isoTime(opensAt)} on. If not, ask the registrars whether you can vote on paper`
+  return (
+    `letters could be exchanged until ${isoTime(draft.closesAt)}. ` +
+    'If you have exchanged yours, vote with the credential that your device has stored, ' +
+    `in election ${uuid} from ${isoTime(opensAt)} on. If not, ask the registrars whether you can vote on paper`
+  )
 }

@@ -67,9 +67,9 @@ export function registrarsIn(receipts: readonly DeskReceipt[]): number {
 }
 
 /**
- * Returns the refusals that leave an entry with a majority in doubt after a log-in at `desk`. That desk can have got a second
- * log-in for an entry of its own, and can be "most desks" together with a desk that refused the voter's entry. So
- * refusals matter only if the majority depends on the receipt of that desk. If some addresses came from a desk, give
+ * Returns the refusals that leave an entry with a majority in doubt after a log-in at `desk`. That desk can have got a
+ * second log-in for an entry of its own, and can be "most desks" together with a desk that refused the voter's entry.
+ * So refusals matter only if the majority depends on the receipt of that desk. If some addresses came from a desk, give
  * the voter's own as `named`: only these count as other desks, because a desk can name itself under a second address.
  */
 export function doubtsIn(

@@ -26,7 +26,10 @@ export interface LogInOptions {
 export interface LoggedIn {
   /** `entry` of {@link PreparedLogIn}. */
   readonly entry: string
-  /** The token that the desk has added to the address of the way back, after `#log-in=`, or that of {@link LogInVoter.takeToken}. */
+  /**
+   * The token that the desk has added to the address of the way back, after `#log-in=`, or that of
+   * {@link LogInVoter.takeToken}.
+   */
   readonly token: string
 }
 
@@ -50,9 +53,15 @@ export interface DeskFailure {
 export interface HandedIn {
   readonly receipts: readonly DeskReceipt[]
   readonly refusals: readonly DeskFailure[]
-  /** How many registrars must give a receipt: more than half of the desks. An election has at most one desk for each registrar. */
+  /**
+   * How many registrars must give a receipt: more than half of the desks. An election has at most one desk for each
+   * registrar.
+   */
   readonly needed: number
-  /** Whether that many have. If not, the entry may count or not: keep its credential, and enrol with a new one through another desk. */
+  /**
+   * Whether that many have. If not, the entry may count or not: keep its credential, and enrol with a new one through
+   * another desk.
+   */
   readonly hasMajority: boolean
 }
 
@@ -78,7 +87,10 @@ export interface LogInVoter {
    * or `#log-in-refused=CODE` behind it.
    */
   logInAddress(desk: string, nonce: string, returnTo: string, options?: LogInOptions): string
-  /** Gets the token of a log-in from the desk at which the voter has logged in. A reference is valid once, for five minutes; then this fails with `desk-failed`. */
+  /**
+   * Gets the token of a log-in from the desk at which the voter has logged in. A reference is valid once, for five
+   * minutes; then this fails with `desk-failed`.
+   */
   takeToken(logIn: { readonly desk: string; readonly reference: string }): Promise<string>
   /** Hands an entry in at all these desks, and checks their receipts. Does not fail if a desk does. The same entry can be handed in again. */
   handIn(entry: LoggedIn & { readonly desks: readonly string[] }): Promise<HandedIn>

@@ -107,7 +107,9 @@ export class LightClient {
     return (answers) => answers.some((answer) => headOf(answer).header.time >= from)
   }
 
-  /** The earliest time of a fresh head: a heartbeat and a dead proposer's round before the clock and the highest head. */
+  /**
+   * The earliest time of a fresh head: a heartbeat and a dead proposer's round before the clock and the highest head.
+   */
   #freshFrom(): number {
     const { wallClock, timeOfDay } = this.#dependencies
     const { heartbeatMs, roundTimeoutMs } = this.#options.trust.genesis.parameters

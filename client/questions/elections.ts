@@ -15,7 +15,10 @@ export interface ElectionList extends ReadAt {
   readonly administrators: readonly string[]
   /** Number of elections of the network. */
   readonly total: number
-  /** Number of ended elections that are left out because the list is very long. If it is 0, the list is certified to be complete. */
+  /**
+   * Number of ended elections that are left out because the list is very long. If it is 0, the list is certified to be
+   * complete.
+   */
   readonly omitted: number
 }
 

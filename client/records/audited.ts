@@ -49,5 +49,7 @@ export const PLAIN_WORDS: Readonly<Record<string, string>> = {
   A17: 'As many trustees took part in decrypting as the election demands.',
   A18: 'The result is what the decrypted sum says.',
   A19: 'Every trustee that shuffled the ballots gave out the same votes that it got, in another order.',
-  A20: 'The ballots were shuffled in secret before they were decrypted, so the public record does not say whose they are.',
+  A20:
+    'The ballots were shuffled in secret before they were decrypted, ' +
+    'so the public record does not say whose they are.',
 }

@@ -252,6 +252,8 @@ function notFinal(id: string, timeoutMs: number, { takenBy, trouble, claim }: De
   const said =
     claim === undefined ? '' : `; peer ${claim.peer} says without proof: ${claim.code}: ${claim.detail}`
   const last = trouble === undefined ? '' : `; last problem: ${trouble}`
-  const text = `ballot ${id} was not final after ${timeoutMs} ms (${who})${said}${last}. It may still become final. Vote again, through other peers if you can: this ballot is then finished first, so that the new one counts`
+  const text =
+    `ballot ${id} was not final after ${timeoutMs} ms (${who})${said}${last}. It may still become final. ` +
+    'Vote again, through other peers if you can: this ballot is then finished first, so that the new one counts'
   return new PsephosError('not-final-in-time', text)
 }

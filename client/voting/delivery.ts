@@ -102,6 +102,7 @@ function provedRefusal(uuid: string, { value }: ProvedBallot): PsephosError | un
 export function struckOff(): PsephosError {
   return new PsephosError(
     'struck-off',
-    'the registrars recorded that you voted on paper, so no electronic ballot of this credential counts. If that is a mistake, tell the registrars, then vote on paper',
+    'the registrars recorded that you voted on paper, so no electronic ballot of this credential counts. ' +
+      'If that is a mistake, tell the registrars, then vote on paper',
   )
 }

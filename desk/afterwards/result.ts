@@ -82,11 +82,12 @@ export function recordHtml({ texts }: Visit, uuid: string, record: ElectionRecor
   const proven = factorProofsOf(record)?.proofs.length ?? 0
   // Without factor proofs, one trustee can change rankings and grades, but not a sum.
   const isUnproven = proven < record.decryptions.length && record.draft.questions.some(isNumbers)
-  const proofs = html`<p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'proofs' })}">${t.saveProofs}</a></p>`
+  const saving = (file: string, text: string): Html =>
+    html`<p><a class="button secondary" href="${linkTo('kept', { election: uuid, file })}">${text}</a></p>`
   const links = html`<p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'report', open: 'yes' })}" target="_blank" rel="noopener">${t.openReport}</a></p>
-<p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'record' })}">${t.saveRecord}</a></p>${proven > 0 ? proofs : undefined}`
-  if (kept.problem === undefined)
-    return html`<p class="panel">${(isUnproven ? t.isUnproven : t.isSound)(numberText(texts, kept.ballots))}</p>${links}`
+${saving('record', t.saveRecord)}${proven > 0 ? saving('proofs', t.saveProofs) : undefined}`
+  const verdict = (isUnproven ? t.isUnproven : t.isSound)(numberText(texts, kept.ballots))
+  if (kept.problem === undefined) return html`<p class="panel">${verdict}</p>${links}`
   return html`<section class="mistakes"><h3>${t.isNotSound}</h3><p>${t.isNotSoundStory}</p>
 <details><summary>${texts.details}</summary><p lang="en" class="exact">${kept.problem}</p></details></section>${links}${recounting(t.recountNow(number), 'secondary')}`
 }

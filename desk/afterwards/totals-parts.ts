@@ -50,9 +50,12 @@ export function signing(
 ): Html {
   const t = texts.afterwards.totals
   const totals = totalsOf(record.draft.questions, typed.settled)!
-  const doubts = doubtsAbout(record, totals)
+  const doubts = doubtsAbout(record, totals).map(
+    (doubt) => html`<li>${doubtText(texts, record, totals, doubt)}</li>`,
+  )
+  const warning = html`<div class="panel"><p>${t.doubtful}</p><ul>${doubts}</ul></div>`
   return html`<p>${t.same}</p>${totalsHtml(texts, record, totals)}
-${doubts.length === 0 ? undefined : html`<div class="panel"><p>${t.doubtful}</p><ul>${doubts.map((doubt) => html`<li>${doubtText(texts, record, totals, doubt)}</li>`)}</ul></div>`}
+${doubts.length === 0 ? undefined : warning}
 ${revealsVotes(totals) ? html`<p class="panel">${t.revealing}</p>` : undefined}
 ${lastTotals(record, registrar) === undefined ? undefined : html`<p>${t.replaces}</p>`}
 ${othersAgreedHtml(texts, record, totals)}
@@ -105,15 +108,21 @@ export function standing(visit: Visit, election: ElectionVisit, { record, regist
   const others = (record.paper?.totals ?? []).filter(
     (stated) => !areSameTotals(stated.totals, totals) && fateOf(record, stated) !== 'overruled',
   )
-  const differences = others.map(
-    (stated) => html`<li>${t.otherTotals(situation.nameOf(record.draft.registrars[stated.registrar]!))}
-<ul>${rowsThatDiffer(record, totals, stated.totals).map((row) => html`<li>${placeOf(t.blank, t.ballots, record, row)}</li>`)}</ul></li>`,
-  )
+  const differences = others.map((stated) => {
+    const name = situation.nameOf(record.draft.registrars[stated.registrar]!)
+    const places = rowsThatDiffer(record, totals, stated.totals).map(
+      (row) => html`<li>${placeOf(t.blank, t.ballots, record, row)}</li>`,
+    )
+    return html`<li>${t.otherTotals(name)}
+<ul>${places}</ul></li>`
+  })
+  const result = linkTo('result', { election: uuid })
+  const toResult = html`<p><a class="button" href="${result}">${texts.elections.tasks.result}</a></p>`
   return html`<p class="panel">${verdicts[fate]}</p>${totalsHtml(texts, record, totals)}
 ${othersAgreedHtml(texts, record, totals)}
 ${differences.length === 0 ? undefined : html`<div class="panel"><p>${t.disagree}</p><ul>${differences}</ul></div>`}
 ${task && awaitedHtml(visit, election, task)}
-${task?.state === 'done' ? html`<p><a class="button" href="${linkTo('result', { election: uuid })}">${texts.elections.tasks.result}</a></p>` : undefined}`
+${task?.state === 'done' ? toResult : undefined}`
 }
 
 function rowsThatDiffer({ draft }: ElectionRecord, one: PaperTotals, other: PaperTotals): readonly Row[] {

@@ -86,8 +86,9 @@ export function totalsOf(questions: readonly AnyQuestion[], numbers: Numbers): P
 export type Step = 'first' | 'second' | 'sign' | 'stated'
 
 /**
- * Returns the next step. `stated` are the last totals of this registrar in the network. `overruled` is the number of that
- * statement if it was overruled: then the same totals can be signed again, but only after both people have typed them again.
+ * Returns the next step. `stated` are the last totals of this registrar in the network. `overruled` is the number of
+ * that statement if it was overruled: then the same totals can be signed again, but only after both people have typed
+ * them again.
  */
 export function stepOf(
   questions: readonly AnyQuestion[],

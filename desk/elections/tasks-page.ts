@@ -115,8 +115,9 @@ export function awaitedHtml(
     totals: texts.afterwards.totals.message(name),
   }
   const text = messages[id] ?? t.resultText(name)
+  const files = id === 'signatures' && situation.files.roll !== undefined ? filesHtml(texts, uuid) : undefined
   return html`<p class="quiet">${t.awaits(namesText(texts, names), needed, names.length, time)}</p>
-<details><summary>${t.askThem}</summary>${readyText(texts, `text-${id}`, t.askThem, text)}${id === 'signatures' && situation.files.roll !== undefined ? filesHtml(texts, uuid) : undefined}</details>`
+<details><summary>${t.askThem}</summary>${readyText(texts, `text-${id}`, t.askThem, text)}${files}</details>`
 }
 
 function abandoned({ texts }: Visit, uuid: string, files: DeskFiles, reason?: string): Html {

@@ -156,7 +156,9 @@ export async function signOnce(
   )
   if (record.roll !== undefined && toHex(record.roll.hash) !== toHex(hash))
     person.warn(
-      `NOT COMPARED: the list that was accepted for ${uuid} is not the one of this desk, so a person could be on it and on another list. Ask for the registers of all lists, and compare them at once with psephos roll check.`,
+      `NOT COMPARED: the list that was accepted for ${uuid} is not the one of this desk, ` +
+        'so a person could be on it and on another list. ' +
+        'Ask for the registers of all lists, and compare them at once with psephos roll check.',
     )
   if (record.roll !== undefined || record.phase === 'abandoned') return
   const isThere = record.rolls.some((one) => toHex(one.hash) === toHex(hash) && one.received === one.chunks)

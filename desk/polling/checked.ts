@@ -52,5 +52,6 @@ export function checkLines(
 /** Shows a voter's name, and says if this desk could not check it. */
 export function nameHtml(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
   const label = code === undefined ? undefined : `${texts.paper.station} `
-  return html`${foreign(name)} <span class="quiet">${label}${foreign(about)}</span>${isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined}`
+  const mark = isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined
+  return html`${foreign(name)} <span class="quiet">${label}${foreign(about)}</span>${mark}`
 }

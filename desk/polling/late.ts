@@ -14,7 +14,9 @@ import { type PaperFile, paperFileOf } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
 import type { KnownVoter } from './search.ts'
 
-/** Returns the voters of this desk who are not struck off. The registrars' lists decide, because others strike off, too. */
+/**
+ * Returns the voters of this desk who are not struck off. The registrars' lists decide, because others strike off, too.
+ */
 async function lateIn(
   { town, work }: Visit,
   { waiting, sent }: PaperFile,

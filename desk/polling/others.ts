@@ -72,16 +72,22 @@ export function sourcesHtml(
 ): Html | undefined {
   const sources = [...new Set(waiting.flatMap(({ source }) => source ?? []))]
   if (sources.length === 0) return undefined
-  return html`<ul class="rows">${sources.map(
-    (source) => html`<li class="batch">${foreign(source)}
-${form('paper', html`${hidden('election', uuid)}${hidden('source', source)}${button(texts.paper.untickFile, 'untick-file', 'plain')}`)}</li>`,
-  )}</ul>`
+  const untick = button(texts.paper.untickFile, 'untick-file', 'plain')
+  const rows = sources.map((source) => {
+    const fields = html`${hidden('election', uuid)}${hidden('source', source)}${untick}`
+    return html`<li class="batch">${foreign(source)}
+${form('paper', fields)}</li>`
+  })
+  return html`<ul class="rows">${rows}</ul>`
 }
 
 /** Maximum number of names in the message about a file that contradicts the register. */
 const NAMES_SHOWN = 8
 
-/** Takes over a file of another registrar, unless a line is on no roll or contradicts `people`, this desk's register. Returns the fault. */
+/**
+ * Takes over a file of another registrar, unless a line is on no roll or contradicts `people`, this desk's register.
+ * Returns the fault.
+ */
 export async function takeOver(
   { texts, town }: Visit,
   election: ElectionVisit,
@@ -109,7 +115,10 @@ export async function takeOver(
   return {}
 }
 
-/** Whether a credential is on the roll, or is a ticket of an exchange that was held. Undefined if the network does not answer. */
+/**
+ * Whether a credential is on the roll, or is a ticket of an exchange that was held. Undefined if the network does not
+ * answer.
+ */
 async function isOnARoll(
   town: Pick<Town, 'voter'>,
   { uuid, situation: { exchanges = [] } }: ElectionVisit,

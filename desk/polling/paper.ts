@@ -114,7 +114,8 @@ async function noRegisterHtml(
 ): Promise<Html> {
   const publisher = roll === undefined ? '' : election.situation.nameOf(roll.registrar)
   const compare = html`<p><a href="${linkTo('compare', { election: election.uuid })}">${texts.compare.keep}</a></p>`
-  return html`<p class="panel">${texts.paper.noRegister(publisher)}</p>${(await comparingOf(election)) === 'keep' ? compare : undefined}`
+  const canKeep = (await comparingOf(election)) === 'keep'
+  return html`<p class="panel">${texts.paper.noRegister(publisher)}</p>${canKeep ? compare : undefined}`
 }
 
 function searchHtml({ texts }: Visit, uuid: string, { found, mistakes }: Outcome): Html {
@@ -153,19 +154,20 @@ function waitingHtml(
   const t = texts.paper
   const latest = waiting.slice(-LATEST).toReversed()
   const unchecked = uncheckedAmong(latest, people)
+  const rows = latest.map((voter) => {
+    const untick = namedButton(t.untick, t.untickName(voter.name), 'untick')
+    const fields = html`${hidden('election', uuid)}${hidden('voter', voter.credential)}${untick}`
+    return html`<li class="batch"><span>${nameHtml(texts, voter, unchecked.includes(voter))}</span>
+${form('paper', fields)}</li>`
+  })
+  const onlyLatest = waiting.length > LATEST ? html`<p>${t.latest(LATEST)}</p>` : undefined
+  const list = html`<p>${t.notStruck}</p>
+<p><a class="button" href="${linkTo('strike', { election: uuid })}">${t.goOn(waiting.length)}</a></p>
+${onlyLatest}
+<ul class="rows">${rows}</ul>`
   return html`<section id="waiting" tabindex="-1"><h2>${waiting.length === 0 ? t.nobodyWaiting : t.waiting(waiting.length)}</h2>
 ${sent.length === 0 ? undefined : html`<p>${t.struck(sent.length)}</p>`}
-${
-  waiting.length === 0
-    ? undefined
-    : html`<p>${t.notStruck}</p>
-<p><a class="button" href="${linkTo('strike', { election: uuid })}">${t.goOn(waiting.length)}</a></p>
-${waiting.length > LATEST ? html`<p>${t.latest(LATEST)}</p>` : undefined}
-<ul class="rows">${latest.map(
-        (voter) => html`<li class="batch"><span>${nameHtml(texts, voter, unchecked.includes(voter))}</span>
-${form('paper', html`${hidden('election', uuid)}${hidden('voter', voter.credential)}${namedButton(t.untick, t.untickName(voter.name), 'untick')}`)}</li>`,
-      )}</ul>`
-}</section>`
+${waiting.length === 0 ? undefined : list}</section>`
 }
 
 async function take(visit: Visit, sent: Form): Promise<Answer> {

@@ -9,7 +9,10 @@ export interface KnownVoter {
   readonly about: string
   /** The public credential in hexadecimal. Nobody can vote with it. */
   readonly credential: string
-  /** The verified code with which a voter who is in no register gave up the credential. `about` is then the polling station. */
+  /**
+   * The verified code with which a voter who is in no register gave up the credential. `about` is then the polling
+   * station.
+   */
   readonly code?: string | undefined
   /** The file of another registrar from which the voter was imported. Undefined if this desk ticked the voter off. */
   readonly source?: string | undefined

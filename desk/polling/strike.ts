@@ -34,6 +34,10 @@ async function checking(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const back = linkTo('paper', { election: uuid })
   if (waiting.length === 0 || !isStrikeable(situation)) return { goTo: back }
   const unchecked = new Set(uncheckedAmong(waiting, await paperPeopleOf(election)))
+  const state = html`${hidden('election', uuid)}${hidden('seen', versionOf(waiting))}`
+  const trust = unchecked.size === 0 ? undefined : trustHtml(texts, mistakes)
+  const fields = html`${state}${trust}${passphraseField(texts, 'registrar', mistakes)}
+${actions(button(t.strike(waiting.length)))}`
   return {
     title: t.strikeTitle,
     back: [back, t.title],
@@ -44,11 +48,7 @@ async function checking(visit: Visit, election: ElectionVisit, mistakes: Mistake
 ${unclear.length === 0 ? undefined : html`<p class="panel">${t.unclearLeft(unclear.length)}</p>`}
 ${rankingsHtml(texts, situation.election!.record)}
 <p class="panel">${t.forGood}</p>
-${form(
-  'strike',
-  html`${hidden('election', uuid)}${hidden('seen', versionOf(waiting))}${unchecked.size === 0 ? undefined : trustHtml(texts, mistakes)}${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(t.strike(waiting.length)))}`,
-)}`,
+${form('strike', fields)}`,
   }
 }
 
@@ -58,7 +58,8 @@ function trustHtml({ paper: t }: Texts, mistakes: Mistakes): Html {
     { value: 'yes', text: t.trust },
     { value: 'no', text: t.noTrust },
   ]
-  return html`<p class="panel">${t.uncheckedStory}</p>${choices({ name: 'trust', legend: t.trustQuestion, options }, mistakes)}`
+  const question = choices({ name: 'trust', legend: t.trustQuestion, options }, mistakes)
+  return html`<p class="panel">${t.uncheckedStory}</p>${question}`
 }
 
 /** Warns that the result leaves out rankings and grades on paper; undefined if the election has none. */

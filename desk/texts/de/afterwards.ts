@@ -53,7 +53,9 @@ const TOTALS: Texts['afterwards']['totals'] = {
 
   same: 'Beide Personen haben dieselben Zahlen eingetippt:',
   revealing:
-    'Diese Summen werden öffentlich und zeigen, wie auf Papier gewählt wurde: Es gibt nur einen Stimmzettel, oder alle haben dieselbe Antwort. Fragen Sie die Wahlleitung, bevor Sie unterschreiben.',
+    'Diese Summen werden öffentlich und zeigen, wie auf Papier gewählt wurde: ' +
+    'Es gibt nur einen Stimmzettel, oder alle haben dieselbe Antwort. ' +
+    'Fragen Sie die Wahlleitung, bevor Sie unterschreiben.',
   doubtful:
     'Hier stimmt vielleicht etwas nicht. Vergleichen Sie es mit der Zählliste, bevor Sie unterschreiben:',
   otherNumber: (ballots, struck) =>
@@ -75,11 +77,18 @@ const TOTALS: Texts['afterwards']['totals'] = {
   agreed:
     'Die Registerstellen sind sich über die Stimmzettel auf Papier einig. Sie sind ein Teil des Ergebnisses.',
   overRoll:
-    'Das sind mehr Stimmzettel oder Stimmen, als das Wählerverzeichnis hat. Solche Zahlen können nicht gelten. Zählen Sie noch einmal, und geben Sie alle Zahlen neu ein.',
+    'Das sind mehr Stimmzettel oder Stimmen, als das Wählerverzeichnis hat. ' +
+    'Solche Zahlen können nicht gelten. Zählen Sie noch einmal, und geben Sie alle Zahlen neu ein.',
   challenging:
-    'Sie haben diese Zahlen unterschrieben, aber sie gelten nicht: Die Registerstellen haben sich auf andere geeinigt. Ihre Zahlen ersetzen diese nur, wenn genug Registerstellen sie unterschreiben. Wer sie vor dieser Einigung unterschrieben hat, muss noch einmal unterschreiben.',
+    'Sie haben diese Zahlen unterschrieben, aber sie gelten nicht: ' +
+    'Die Registerstellen haben sich auf andere geeinigt. ' +
+    'Ihre Zahlen ersetzen diese nur, wenn genug Registerstellen sie unterschreiben. ' +
+    'Wer sie vor dieser Einigung unterschrieben hat, muss noch einmal unterschreiben.',
   overruled:
-    'Sie haben diese Zahlen unterschrieben, aber sie gelten nicht: Die Registerstellen haben sich danach auf andere geeinigt. Wenn Sie Ihre für richtig halten, zählen Sie noch einmal, geben Sie alle Zahlen neu ein und unterschreiben Sie erneut. Ihre frühere Unterschrift genügt nicht.',
+    'Sie haben diese Zahlen unterschrieben, aber sie gelten nicht: ' +
+    'Die Registerstellen haben sich danach auf andere geeinigt. ' +
+    'Wenn Sie Ihre für richtig halten, zählen Sie noch einmal, ' +
+    'geben Sie alle Zahlen neu ein und unterschreiben Sie erneut. Ihre frühere Unterschrift genügt nicht.',
   othersAgreed: 'Die Registerstellen haben sich auf diese Zahlen geeinigt, die jetzt gelten:',
   disagree:
     'Andere Registerstellen haben andere Zahlen unterschrieben. Rufen Sie dort an, und zählen Sie Folgendes gemeinsam noch einmal:',
@@ -127,7 +136,9 @@ const RESULT: Texts['afterwards']['result'] = {
   isSound: (ballots) =>
     `Das Programm hat alle elektronischen Stimmzettel nachgezählt (${ballots}). Ihr Ergebnis ist richtig.`,
   isUnproven: (ballots) =>
-    `Das Programm hat alle elektronischen Stimmzettel nachgezählt (${ballots}) und keinen Fehler gefunden. Für diese Abstimmung ist aber nicht vollständig bewiesen, dass die Treuhänder die Rangfolgen oder Noten richtig entschlüsselt haben.`,
+    `Das Programm hat alle elektronischen Stimmzettel nachgezählt (${ballots}) und keinen Fehler gefunden. ` +
+    'Für diese Abstimmung ist aber nicht vollständig bewiesen, ' +
+    'dass die Treuhänder die Rangfolgen oder Noten richtig entschlüsselt haben.',
   isNotSound: 'Das öffentliche Protokoll beweist dieses Ergebnis nicht',
   isNotSoundStory:
     'Geben Sie das Ergebnis nicht bekannt. Speichern Sie das Protokoll als Beweis, und rufen Sie die Einrichtungen an, die das Netz betreiben.',
@@ -153,7 +164,8 @@ const PUT_AWAY: Texts['afterwards']['putAway'] = {
     proofs: {
       name: 'Die Beweise der Entschlüsselung',
       story:
-        'Sie zeigen, dass die Treuhänder richtig entschlüsselt haben. Bewahren Sie sie mit dem öffentlichen Protokoll auf.',
+        'Sie zeigen, dass die Treuhänder richtig entschlüsselt haben. ' +
+        'Bewahren Sie sie mit dem öffentlichen Protokoll auf.',
     },
     report: {
       name: 'Der Bericht',
@@ -187,10 +199,12 @@ const PUT_AWAY: Texts['afterwards']['putAway'] = {
       '',
       'Diese Dateien beweisen das Ergebnis. Alle sind öffentlich.',
       '',
-      'report.html      der Bericht, auf Englisch. Jeder Browser öffnet ihn; er sagt auch, wie man alles noch einmal überprüft.',
+      'report.html      der Bericht, auf Englisch. ' +
+        'Jeder Browser öffnet ihn; er sagt auch, wie man alles noch einmal überprüft.',
       'result.xlsx      das Ergebnis als Tabelle',
       'election.bel     das öffentliche Protokoll mit allen Stimmzetteln, die verschlüsselt sind',
-      'election.proofs  die Beweise der Entschlüsselung, falls die Abstimmung welche hat; sie gehören neben election.bel',
+      'election.proofs  die Beweise der Entschlüsselung, falls die Abstimmung welche hat; ' +
+        'sie gehören neben election.bel',
       'roll.json        das unterschriebene Verzeichnis der Zugangscodes, ohne Namen, falls es auf diesem Computer ist',
       'genesis.json     die Gründungsdatei des Netzes',
       '',

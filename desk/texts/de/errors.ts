@@ -6,7 +6,8 @@ export const ERRORS: Texts['errors'] = {
     'Es ist etwas Unerwartetes geschehen. Nichts ist verloren. Versuchen Sie es noch einmal; wenn es wieder geschieht, rufen Sie die Person an, die Ihnen hilft.',
 
   'id-taken':
-    'Eine andere Wahlleitung hat unter der Kennung Ihres Entwurfs eine Wahl veröffentlicht. Diese Wahl ist nicht Ihre. Informieren Sie die Betreiber des Netzes, und beginnen Sie eine neue Wahl.',
+    'Eine andere Wahlleitung hat unter der Kennung Ihres Entwurfs eine Wahl veröffentlicht. ' +
+    'Diese Wahl ist nicht Ihre. Informieren Sie die Betreiber des Netzes, und beginnen Sie eine neue Wahl.',
   'passphrase-wrong':
     'Das ist nicht das Passwort des Schlüssels. Tippen Sie es noch einmal ein; Groß- und Kleinbuchstaben sind verschieden.',
   'passphrase-missing': 'Tippen Sie das Passwort Ihres Schlüssels ein.',
@@ -37,11 +38,16 @@ export const ERRORS: Texts['errors'] = {
   'roll-differs':
     'Das veröffentlichte Verzeichnis stimmt nicht mit Ihrem überein: Die Zahl der Wähler oder ihrer Stimmen ist eine andere. Es wurde nichts unterschrieben. Rufen Sie die Registerstelle an, die es veröffentlicht hat.',
   'people-differ':
-    'Das veröffentlichte Verzeichnis stimmt nicht mit Ihrem überein: Es enthält andere Personen oder andere Stimmenzahlen. Es wurde nichts unterschrieben. Rufen Sie die Registerstelle an, die es veröffentlicht hat.',
+    'Das veröffentlichte Verzeichnis stimmt nicht mit Ihrem überein: ' +
+    'Es enthält andere Personen oder andere Stimmenzahlen. Es wurde nichts unterschrieben. ' +
+    'Rufen Sie die Registerstelle an, die es veröffentlicht hat.',
   'register-secret':
-    'Diese Datei enthält die geheimen Zugangscodes der Wahlberechtigten. Wer sie hat, kann an ihrer Stelle wählen. Es wurde nichts unterschrieben. Löschen Sie die Datei, informieren Sie die andere Registerstelle und bitten Sie um register.csv.',
+    'Diese Datei enthält die geheimen Zugangscodes der Wahlberechtigten. ' +
+    'Wer sie hat, kann an ihrer Stelle wählen. Es wurde nichts unterschrieben. ' +
+    'Löschen Sie die Datei, informieren Sie die andere Registerstelle und bitten Sie um register.csv.',
   'register-unfit':
-    'Dieses Register gehört nicht zu diesem Verzeichnis von Zugangscodes. Es wurde nichts unterschrieben. Bitten Sie die andere Registerstelle noch einmal um beide Dateien.',
+    'Dieses Register gehört nicht zu diesem Verzeichnis von Zugangscodes. ' +
+    'Es wurde nichts unterschrieben. Bitten Sie die andere Registerstelle noch einmal um beide Dateien.',
   'roll-unknown':
     'Diese Datei ist nicht das Verzeichnis, das veröffentlicht wurde. Es wurde nichts unterschrieben. Bitten Sie die andere Registerstelle noch einmal um die Datei.',
   'roll-invalid':

@@ -6,6 +6,10 @@ const ending = 'Mit freundlichen Grüßen\nIhre Wahlleitung'
 const questions = (contact: string): string =>
   contact === '' ? 'Haben Sie Fragen? Antworten Sie auf diese E-Mail.' : `Haben Sie Fragen? ${contact}`
 const where = (page: string): string => (page === '' ? '' : `Hier stimmen Sie ab: ${page}\n\n`)
+const BY_LINK =
+  'Hier stimmen Sie ab: {link}\n\n' +
+  'Wenn andere das Gerät benutzen, tippen Sie den Code in einem privaten Fenster ein: ' +
+  'Ein Link bleibt im Verlauf.\n\n'
 const NEVER =
   'Ihr Zugangscode ist geheim. Wir fragen nie danach, weder per E-Mail noch am Telefon. Geben Sie ihn niemandem.'
 
@@ -41,7 +45,9 @@ Das ist Ihr Zugangscode:
 
 {code}
 
-${page === '' ? '' : 'Hier stimmen Sie ab: {link}\n\nWenn andere das Gerät benutzen, tippen Sie den Code in einem privaten Fenster ein: Ein Link bleibt im Verlauf.\n\n'}Wer diesen Code hat, kann an Ihrer Stelle abstimmen. Leiten Sie diese E-Mail nicht weiter, und löschen Sie sie nach dem Ende der Stimmabgabe.
+${page === '' ? '' : BY_LINK}\
+Wer diesen Code hat, kann an Ihrer Stelle abstimmen. \
+Leiten Sie diese E-Mail nicht weiter, und löschen Sie sie nach dem Ende der Stimmabgabe.
 
 ${questions(contact)}
 

@@ -49,14 +49,20 @@ export const NETWORK: Texts['network'] = {
   untilUpgraded: 'Bis das Netz aktualisiert ist, gilt:',
   risks: {
     decryption:
-      'Eine einzelne Stelle, die den Schlüssel für die Stimmzettel verwahrt, kann die Entschlüsselung fälschen. Sie könnte das Ergebnis einer Rangfolge bestimmen, den Austausch der Codes scheitern lassen oder ein Ergebnis blockieren.',
+      'Eine einzelne Stelle, die den Schlüssel für die Stimmzettel verwahrt, kann die Entschlüsselung fälschen. ' +
+      'Sie könnte das Ergebnis einer Rangfolge bestimmen, ' +
+      'den Austausch der Codes scheitern lassen oder ein Ergebnis blockieren.',
     replays:
-      'Alle können alte signierte Nachrichten noch einmal senden. Das kann ein Wählerverzeichnis rückgängig machen, die Auszählung verzögern oder einen alten Antrag der Einrichtungen wiederholen.',
+      'Alle können alte signierte Nachrichten noch einmal senden. ' +
+      'Das kann ein Wählerverzeichnis rückgängig machen, ' +
+      'die Auszählung verzögern oder einen alten Antrag der Einrichtungen wiederholen.',
     paperTotals:
-      'Eine einzelne Registerstelle kann Summen der Papierstimmzettel aufheben, auf die sich die Registerstellen geeinigt hatten.',
+      'Eine einzelne Registerstelle kann Summen der Papierstimmzettel aufheben, ' +
+      'auf die sich die Registerstellen geeinigt hatten.',
     limits:
       'Grenzen für die Zahl der Abstimmungen und Stimmzettel wirken nur, wenn jede Einrichtung sie einhält.',
   },
   askForUpgrade: (version) =>
-    `Bitten Sie die Einrichtungen, die das Protokoll führen, das Netz auf Version ${version} zu aktualisieren, bevor Ihre nächste Abstimmung beginnt.`,
+    'Bitten Sie die Einrichtungen, die das Protokoll führen, ' +
+    `das Netz auf Version ${version} zu aktualisieren, bevor Ihre nächste Abstimmung beginnt.`,
 }

@@ -13,7 +13,8 @@ export const PAPER_CODES: typeof English = {
   taken: 'Abgehakt:',
   voter: (code) => `Wähler mit dem Code ${code}`,
   weight: (votes) =>
-    `Zahl der Stimmen für diesen Code: ${votes}. Geben Sie einen Stimmzettel nur für diese Zahl aus, auch wenn der Wähler oder eine Liste eine andere Zahl nennt.`,
+    `Zahl der Stimmen für diesen Code: ${votes}. Geben Sie einen Stimmzettel nur für diese Zahl aus, ` +
+    'auch wenn der Wähler oder eine Liste eine andere Zahl nennt.',
   ballotThen:
     'Geben Sie dann den Stimmzettel auf Papier aus. Streichen Sie alle diese Wähler, bevor die Abstimmung endet.',
   noStation: 'Tippen Sie den Namen oder die Nummer Ihres Wahllokals ein.',
@@ -23,14 +24,22 @@ export const PAPER_CODES: typeof English = {
   again: 'Dieser Code wurde schon angenommen. Geben Sie keinen zweiten Stimmzettel aus.',
   notOnRoll: 'Dieser Code gehört niemandem, der hier abstimmen darf. Geben Sie keinen Stimmzettel aus.',
   oneDesk:
-    'Nehmen Sie Codes nur an, wenn jeder Stimmzettel dieser Abstimmung an diesem Arbeitsplatz abgehakt wird, bevor er ausgegeben wird. Dieser Arbeitsplatz sieht nicht, wen andere abhaken. Bei mehreren Wahllokalen oder bei Briefwahl könnte ein Wähler überall einen Stimmzettel bekommen. Wenn der Arbeitsplatz nicht weiß, wem ein Code gehört, nimmt er entweder Codes oder Namen an. Nach dem ersten Code können Wähler ohne Code dann nicht auf Papier abstimmen.',
+    'Nehmen Sie Codes nur an, wenn jeder Stimmzettel dieser Abstimmung an diesem Arbeitsplatz abgehakt wird, ' +
+    'bevor er ausgegeben wird. Dieser Arbeitsplatz sieht nicht, wen andere abhaken. ' +
+    'Bei mehreren Wahllokalen oder bei Briefwahl könnte ein Wähler überall einen Stimmzettel bekommen. ' +
+    'Wenn der Arbeitsplatz nicht weiß, wem ein Code gehört, nimmt er entweder Codes oder Namen an. ' +
+    'Nach dem ersten Code können Wähler ohne Code dann nicht auf Papier abstimmen.',
   onlyQuestion: 'Bekommen Wähler nur an diesem Arbeitsplatz einen Stimmzettel?',
   only: 'Ja, nur hier',
   notOnly: 'Nein, oder ich weiß es nicht',
   noCodes:
-    'Nehmen Sie keine Codes an. Haken Sie die Wähler nach Namen ab, und setzen Sie jeden Wähler auf die Liste nur eines Wahllokals.',
+    'Nehmen Sie keine Codes an. ' +
+    'Haken Sie die Wähler nach Namen ab, und setzen Sie jeden Wähler auf die Liste nur eines Wahllokals.',
   afterNames:
-    'Es wurden schon Wähler nach Namen abgehakt, und diese Person könnte darunter sein. Geben Sie für diesen Code keinen Stimmzettel aus. Fragen Sie nach dem Namen.',
+    'Es wurden schon Wähler nach Namen abgehakt, und diese Person könnte darunter sein. ' +
+    'Geben Sie für diesen Code keinen Stimmzettel aus. Fragen Sie nach dem Namen.',
   afterCodes:
-    'Es wurden schon Wähler mit einem Code abgehakt, und diese Person könnte darunter sein. Geben Sie ohne Code keinen Stimmzettel aus. Wenn schon Stimmzettel nach Namen ausgegeben wurden, haken Sie diese Wähler mit einer Liste ab, und sagen Sie es der Wahlleitung.',
+    'Es wurden schon Wähler mit einem Code abgehakt, und diese Person könnte darunter sein. ' +
+    'Geben Sie ohne Code keinen Stimmzettel aus. Wenn schon Stimmzettel nach Namen ausgegeben wurden, ' +
+    'haken Sie diese Wähler mit einer Liste ab, und sagen Sie es der Wahlleitung.',
 }

@@ -159,11 +159,15 @@ export const PAPER: Texts['paper'] = {
       ? '1 Name von Ihren Listen muss noch gefunden werden. Das können Sie danach tun, und den Wähler dann streichen.'
       : `${count} Namen von Ihren Listen müssen noch gefunden werden. Das können Sie danach tun, und diese Wähler dann streichen.`,
   rankings:
-    'Rangfolgen und Noten auf Papier werden nicht mitgezählt. Das Ergebnis enthält nur die elektronischen und kann deshalb nicht sagen, wer gewonnen hat. Wenn Sie Wähler streichen, müssen Sie die elektronischen Stimmzettel und die auf Papier selbst zusammen auszählen.',
+    'Rangfolgen und Noten auf Papier werden nicht mitgezählt. ' +
+    'Das Ergebnis enthält nur die elektronischen und kann deshalb nicht sagen, wer gewonnen hat. ' +
+    'Wenn Sie Wähler streichen, ' +
+    'müssen Sie die elektronischen Stimmzettel und die auf Papier selbst zusammen auszählen.',
   station: 'Wahllokal:',
   unchecked: '(nicht geprüft)',
   uncheckedStory:
-    'Das Programm kann die markierten Namen nicht prüfen. Sie stammen aus der Datei einer anderen Registerstelle, und die Codes daneben könnten anderen Personen gehören. Deren Stimmzettel würden dann nicht zählen.',
+    'Das Programm kann die markierten Namen nicht prüfen. Sie stammen aus der Datei einer anderen Registerstelle, ' +
+    'und die Codes daneben könnten anderen Personen gehören. Deren Stimmzettel würden dann nicht zählen.',
   trustQuestion: 'Wollen Sie Wähler streichen, die nicht geprüft sind?',
   trust: 'Ja, ich verlasse mich auf die andere Registerstelle',
   noTrust: 'Nein, ihre Haken zurücknehmen',
@@ -190,9 +194,12 @@ export const PAPER: Texts['paper'] = {
   badFile:
     'Das ist keine Datei mit Wählern auf Papier. Bitten Sie die andere Registerstelle noch einmal darum.',
   contradicts: (names) =>
-    `Diese Datei stimmt nicht mit dem Register auf diesem Computer überein, zum Beispiel hier: ${names}. Sie könnte die Stimmzettel anderer Personen aus der Zählung nehmen. Es wurde niemand abgehakt. Rufen Sie die anderen Registerstellen an.`,
+    `Diese Datei stimmt nicht mit dem Register auf diesem Computer überein, zum Beispiel hier: ${names}. ` +
+    'Sie könnte die Stimmzettel anderer Personen aus der Zählung nehmen. ' +
+    'Es wurde niemand abgehakt. Rufen Sie die anderen Registerstellen an.',
   otherElection:
-    'Diese Datei enthält Wähler, die nicht im Verzeichnis dieser Abstimmung stehen. Es wurde niemand abgehakt. Bitten Sie um die richtige Datei.',
+    'Diese Datei enthält Wähler, die nicht im Verzeichnis dieser Abstimmung stehen. ' +
+    'Es wurde niemand abgehakt. Bitten Sie um die richtige Datei.',
 
   lateTitle: 'Die Stimmabgabe ist beendet',
   allDone: 'Alle abgehakten Wähler wurden rechtzeitig gestrichen. Niemand hat zweimal abgestimmt.',

@@ -78,24 +78,35 @@ export const CODES: Texts['codes'] = {
     'Die anderen Registerstellen brauchen diese Datei, um das Verzeichnis zu vergleichen. Sie ist öffentlich und enthält keine Namen.',
   saveRoll: 'Datei für die anderen Registerstellen speichern',
   registerStory:
-    'Sie brauchen auch das Register, um die Personen zu vergleichen. Es enthält Namen, aber keine Zugangscodes, und es zeigt, wer abgestimmt hat. Geben Sie es nur den anderen Registerstellen, und nicht per gewöhnlicher E-Mail.',
+    'Sie brauchen auch das Register, um die Personen zu vergleichen. ' +
+    'Es enthält Namen, aber keine Zugangscodes, und es zeigt, wer abgestimmt hat. ' +
+    'Geben Sie es nur den anderen Registerstellen, und nicht per gewöhnlicher E-Mail.',
   saveRegister: 'Register speichern',
   replaces:
-    'Diese Liste ersetzt Ihre frühere. Das Programm erzeugt neue Zugangscodes und löscht die alten. Die anderen Registerstellen brauchen die neuen Dateien und müssen noch einmal unterschreiben.',
+    'Diese Liste ersetzt Ihre frühere. Das Programm erzeugt neue Zugangscodes und löscht die alten. ' +
+    'Die anderen Registerstellen brauchen die neuen Dateien und müssen noch einmal unterschreiben.',
 }
 
 export const COMPARE: Texts['compare'] = {
   title: 'Das Wählerverzeichnis vergleichen und unterschreiben',
   story: (publisher, count) =>
-    `${publisher} hat ein Verzeichnis von Zugangscodes veröffentlicht. Das Programm vergleicht dessen Register mit Ihrem eigenen Verzeichnis (Wähler: ${count}): jede Person und die Zahl ihrer Stimmen. Es unterschreibt nur, wenn beides übereinstimmt. Es bewahrt das Register auf, um später Wähler auf Papier zu prüfen.`,
+    `${publisher} hat ein Verzeichnis von Zugangscodes veröffentlicht. ` +
+    `Das Programm vergleicht dessen Register mit Ihrem eigenen Verzeichnis (Wähler: ${count}): ` +
+    'jede Person und die Zahl ihrer Stimmen. Es unterschreibt nur, wenn beides übereinstimmt. ' +
+    'Es bewahrt das Register auf, um später Wähler auf Papier zu prüfen.',
   keepStory:
-    'Die Registerstellen haben das Verzeichnis angenommen. Bis die Abstimmung beginnt, können Sie sein Register noch mit Ihrer eigenen Liste vergleichen. Das Programm bewahrt das Register dann auf, um Wähler auf Papier zu prüfen.',
+    'Die Registerstellen haben das Verzeichnis angenommen. ' +
+    'Bis die Abstimmung beginnt, können Sie sein Register noch mit Ihrer eigenen Liste vergleichen. ' +
+    'Das Programm bewahrt das Register dann auf, um Wähler auf Papier zu prüfen.',
   limits: 'Was dieser Vergleich nicht zeigen kann',
   limitsStory: (publisher) => `${publisher} hat die Zugangscodes erzeugt und kann weiterhin:`,
   limitsList: [
-    'für Personen abstimmen, die selbst nicht abstimmen. Das fällt auf, wenn eine solche Person fragt, ob in ihrem Namen ein Stimmzettel angekommen ist.',
-    'Personen einen falschen Code schicken oder keinen. Das fällt auf, wenn sie nicht abstimmen können. Nehmen Sie ihre Beschwerden deshalb ernst.',
-    'im Register Codes neben die falschen Namen setzen. Das fällt auf, wenn jemand erfährt, er habe auf Papier abgestimmt, obwohl das nicht stimmt.',
+    'für Personen abstimmen, die selbst nicht abstimmen. ' +
+      'Das fällt auf, wenn eine solche Person fragt, ob in ihrem Namen ein Stimmzettel angekommen ist.',
+    'Personen einen falschen Code schicken oder keinen. ' +
+      'Das fällt auf, wenn sie nicht abstimmen können. Nehmen Sie ihre Beschwerden deshalb ernst.',
+    'im Register Codes neben die falschen Namen setzen. ' +
+      'Das fällt auf, wenn jemand erfährt, er habe auf Papier abgestimmt, obwohl das nicht stimmt.',
   ],
   twoLists: (publisher) =>
     `Auch Sie haben ein Verzeichnis von Zugangscodes veröffentlicht, und nur eines kann gelten. Rufen Sie ${publisher} an, und einigen Sie sich auf eines. Wenn es das andere ist, unterschreiben Sie es hier; Ihre eigenen Zugangscodes sind dann wertlos.`,

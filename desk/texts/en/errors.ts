@@ -5,7 +5,8 @@ export const ERRORS: Readonly<Record<string, string>> & { readonly unknown: stri
     'Something unexpected happened. Nothing is lost. Try again; if it happens again, call the person who helps you.',
 
   'id-taken':
-    'Another administrator has published an election under the id of your draft. That election is not yours. Tell the operators of the network, and start a new election.',
+    'Another administrator has published an election under the id of your draft. ' +
+    'That election is not yours. Tell the operators of the network, and start a new election.',
   'passphrase-wrong':
     'This is not the passphrase of the key. Type it again; capital and small letters differ.',
   'passphrase-missing': 'Type the passphrase of your key.',
@@ -34,11 +35,14 @@ export const ERRORS: Readonly<Record<string, string>> & { readonly unknown: stri
   'roll-differs':
     'The published list does not agree with yours: it has another number of voters, or other numbers of votes. Nothing was signed. Call the registrar who has published it.',
   'people-differ':
-    'The published list does not agree with yours: it has other people, or other numbers of votes. Nothing was signed. Call the registrar who has published it.',
+    'The published list does not agree with yours: it has other people, or other numbers of votes. ' +
+    'Nothing was signed. Call the registrar who has published it.',
   'register-secret':
-    'This file has the voters’ secret codes. Anybody who has it can vote in their place. Nothing was signed. Delete it, tell the other registrar, and ask for register.csv.',
+    'This file has the voters’ secret codes. Anybody who has it can vote in their place. ' +
+    'Nothing was signed. Delete it, tell the other registrar, and ask for register.csv.',
   'register-unfit':
-    'This register does not belong to this list of voting codes. Nothing was signed. Ask the other registrar for both files again.',
+    'This register does not belong to this list of voting codes. ' +
+    'Nothing was signed. Ask the other registrar for both files again.',
   'roll-unknown':
     'This file is not the list that was published. Nothing was signed. Ask the other registrar for the file again.',
   'roll-invalid': 'This file is no list of voting codes. Ask the other registrar for the file again.',

@@ -16,6 +16,9 @@ const greeting = 'Good day {voter},'
 const questions = (contact: string): string =>
   contact === '' ? 'Do you have questions? Answer this e-mail.' : `Do you have questions? Ask us: ${contact}`
 const where = (page: string): string => (page === '' ? '' : `Vote here: ${page}\n\n`)
+const BY_LINK =
+  'Vote here: {link}\n\n' +
+  'If others use the device, type the code in a private window: a link stays in the browser’s history.\n\n'
 const NEVER =
   'Your voting code is secret. We never ask for it, neither in an e-mail nor on the telephone. Do not give it to anybody.'
 
@@ -50,7 +53,8 @@ This is your voting code:
 
 {code}
 
-${page === '' ? '' : 'Vote here: {link}\n\nIf others use the device, type the code in a private window: a link stays in the browser’s history.\n\n'}Whoever has this code can vote in your place. Do not pass this e-mail on, and delete it after the voting.
+${page === '' ? '' : BY_LINK}\
+Whoever has this code can vote in your place. Do not pass this e-mail on, and delete it after the voting.
 
 ${questions(contact)}
 `,

@@ -45,13 +45,14 @@ export const NETWORK = {
   oldRules: (version: number) => `This network uses old rules (version ${version})`,
   untilUpgraded: 'Until the network is upgraded:',
   risks: {
-    decryption:
-      'One keeper of the key of the ballots can falsify the decryption. They could choose the result of a ranking, spoil the exchange of voting codes or block a result.',
-    replays:
-      'Anybody can send old signed messages again. This can undo a list of voters, delay the count or repeat an old proposal of the institutions.',
+    decryption: ('One keeper of the key of the ballots can falsify the decryption. ' +
+      'They could choose the result of a ranking, spoil the exchange of voting codes or block a result.') as string,
+    replays: ('Anybody can send old signed messages again. ' +
+      'This can undo a list of voters, delay the count or repeat an old proposal of the institutions.') as string,
     paperTotals: 'One registrar can undo totals of paper ballots that the registrars had agreed on.',
     limits: 'Limits on the number of elections and ballots work only if every institution keeps to them.',
   },
-  askForUpgrade: (version: number) =>
-    `Ask the institutions that keep the record to upgrade the network to version ${version} before your next election opens.`,
+  askForUpgrade: (version: number): string =>
+    'Ask the institutions ' +
+    `that keep the record to upgrade the network to version ${version} before your next election opens.`,
 }

@@ -157,12 +157,14 @@ export const PAPER = {
     'Compare these names with the list of the polling station. Whoever is struck off can only vote on paper. An electronic ballot from them does not count, even if it has arrived already.',
   unclearLeft: (count: number): string =>
     `${count === 1 ? '1 name' : `${count} names`} from your lists still must be found. You can do that afterwards, and strike off these voters then.`,
-  rankings:
-    'Rankings and grades on paper are not counted in. The result has only the electronic ones, so it cannot say who has won. If you strike off voters, you must count the electronic and the paper ballots together yourself.',
+  rankings: ('Rankings and grades on paper are not counted in. ' +
+    'The result has only the electronic ones, so it cannot say who has won. ' +
+    'If you strike off voters, you must count the electronic and the paper ballots together yourself.') as string,
   station: 'Polling station:',
   unchecked: '(not checked)',
-  uncheckedStory:
-    'This desk cannot check the names that are marked. They come from another registrar’s file, and the codes beside them could belong to other people. Those people’s ballots would then not count.',
+  uncheckedStory: ('This desk cannot check the names that are marked. ' +
+    'They come from another registrar’s file, and the codes beside them could belong to other people. ' +
+    'Those people’s ballots would then not count.') as string,
   trustQuestion: 'Do you want to strike off voters who are not checked?',
   trust: 'Yes, I rely on the other registrar',
   noTrust: 'No, take back their ticks',
@@ -186,8 +188,9 @@ export const PAPER = {
   takeOverButton: 'Take over',
   noFile: 'Choose the file that the other registrar has given you.',
   badFile: 'This is not a file with voters on paper. Ask the other registrar for it again.',
-  contradicts: (names: string) =>
-    `This file does not agree with the register on this desk, for example here: ${names}. It could take other people’s ballots out of the count. No voter was ticked off. Call the other registrars.`,
+  contradicts: (names: string): string =>
+    `This file does not agree with the register on this desk, for example here: ${names}. ` +
+    'It could take other people’s ballots out of the count. No voter was ticked off. Call the other registrars.',
   otherElection:
     'This file has voters who are not on the list of this election. No voter was ticked off. Ask for the right file.',
 

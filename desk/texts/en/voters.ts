@@ -76,25 +76,32 @@ export const CODES = {
   ofOthers: 'A registrar makes the codes at another desk.',
   forOthers: 'The other registrars need this file to compare the list. It is public and has no names.',
   saveRoll: 'Save the file for the other registrars',
-  registerStory:
-    'They also need the register, to compare the people. It has names but no voting codes, and it shows who has voted. Give it only to the other registrars, and not by ordinary e-mail.',
+  registerStory: ('They also need the register, to compare the people. ' +
+    'It has names but no voting codes, and it shows who has voted. ' +
+    'Give it only to the other registrars, and not by ordinary e-mail.') as string,
   saveRegister: 'Save the register',
   replaces:
-    'This list replaces your earlier one. The desk makes new voting codes and deletes the old ones. The other registrars need the new files and must sign again.',
+    ('This list replaces your earlier one. The desk makes new voting codes and deletes the old ones. ' +
+      'The other registrars need the new files and must sign again.') as string,
 }
 
 export const COMPARE = {
   title: 'Compare and sign the list of voters',
-  story: (publisher: string, count: number) =>
-    `${publisher} has published a list of voting codes. The desk compares its register with your own list of ${count} voters: each person, and their number of votes. It signs only if both agree. It keeps the register, to check voters on paper later.`,
-  keepStory:
-    'The registrars have accepted the list. Until the voting begins, you can still compare its register with your own list. The desk then keeps the register, to check voters on paper.',
+  story: (publisher: string, count: number): string =>
+    `${publisher} has published a list of voting codes. ` +
+    `The desk compares its register with your own list of ${count} voters: each person, and their number of votes. ` +
+    'It signs only if both agree. It keeps the register, to check voters on paper later.',
+  keepStory: ('The registrars have accepted the list. ' +
+    'Until the voting begins, you can still compare its register with your own list. ' +
+    'The desk then keeps the register, to check voters on paper.') as string,
   limits: 'What this comparison cannot show',
   limitsStory: (publisher: string) => `${publisher} made the voting codes, and can still:`,
   limitsList: [
-    'vote for people who do not vote themselves. This shows if such a person asks whether a ballot has arrived in their name.',
+    ('vote for people who do not vote themselves. ' +
+      'This shows if such a person asks whether a ballot has arrived in their name.') as string,
     'send people a wrong code, or none. This shows when they cannot vote, so take their complaints seriously.',
-    'put codes beside the wrong names in the register. This shows if a person who did not vote on paper is told that they did.',
+    ('put codes beside the wrong names in the register. ' +
+      'This shows if a person who did not vote on paper is told that they did.') as string,
   ] as readonly string[],
   twoLists: (publisher: string) =>
     `You have published a list of codes, too, and only one list can count. Call ${publisher} and agree on one. If it is theirs, sign it here; your own codes are worthless then.`,

@@ -54,7 +54,9 @@ const TOTALS: Texts['afterwards']['totals'] = {
 
   same: 'Las dos personas han escrito los mismos totales:',
   revealing:
-    'Estos totales serán públicos y muestran qué votaron las personas en papel: solo hay una papeleta, o todas tienen la misma respuesta. Consulte a la oficina que organiza la elección antes de firmar.',
+    'Estos totales serán públicos y muestran qué votaron las personas en papel: ' +
+    'solo hay una papeleta, o todas tienen la misma respuesta. ' +
+    'Consulte a la oficina que organiza la elección antes de firmar.',
   doubtful: 'Puede que algo esté mal. Compárelo con la hoja de recuento antes de firmar:',
   otherNumber: (ballots, struck) =>
     `Papeletas de papel: ${ballots}. Votantes tachados porque votaron en papel: ${struck}. Los dos números deberían ser iguales.`,
@@ -75,11 +77,16 @@ const TOTALS: Texts['afterwards']['totals'] = {
   agreed:
     'Los responsables de la lista están de acuerdo en los totales de las papeletas de papel. Forman parte del resultado.',
   overRoll:
-    'Son más papeletas o votos de los que tiene la lista de votantes. Esos totales no pueden valer. Cuente otra vez y escriba de nuevo todos los totales.',
+    'Son más papeletas o votos de los que tiene la lista de votantes. ' +
+    'Esos totales no pueden valer. Cuente otra vez y escriba de nuevo todos los totales.',
   challenging:
-    'Usted ha firmado estos totales, pero no valen: los responsables han acordado otros. Los suyos solo los sustituyen si los firman suficientes responsables. Quien los firmó antes de ese acuerdo debe firmar otra vez.',
+    'Usted ha firmado estos totales, pero no valen: los responsables han acordado otros. ' +
+    'Los suyos solo los sustituyen si los firman suficientes responsables. ' +
+    'Quien los firmó antes de ese acuerdo debe firmar otra vez.',
   overruled:
-    'Usted ha firmado estos totales, pero no valen: los responsables acordaron otros después. Si cree que los suyos son correctos, cuente otra vez, escriba de nuevo todos los totales y vuelva a firmar. Su firma anterior no basta.',
+    'Usted ha firmado estos totales, pero no valen: los responsables acordaron otros después. ' +
+    'Si cree que los suyos son correctos, cuente otra vez, escriba de nuevo todos los totales y vuelva a firmar. ' +
+    'Su firma anterior no basta.',
   othersAgreed: 'Los responsables han acordado estos totales, que son los que valen ahora:',
   disagree: 'Otros responsables han firmado otros totales. Llámelos y vuelvan a contar juntos lo siguiente:',
   otherTotals: (registrar) => `${registrar} tiene aquí otros números:`,
@@ -126,7 +133,9 @@ const RESULT: Texts['afterwards']['result'] = {
   isSound: (ballots) =>
     `El programa ha contado de nuevo todas las papeletas electrónicas (${ballots}). Su resultado es correcto.`,
   isUnproven: (ballots) =>
-    `El programa ha contado de nuevo todas las papeletas electrónicas (${ballots}) y no ha encontrado ningún fallo. Pero en esta votación no está demostrado del todo que los custodios descifraran correctamente los órdenes de preferencia o las calificaciones.`,
+    `El programa ha contado de nuevo todas las papeletas electrónicas (${ballots}) y no ha ` +
+    'encontrado ningún fallo. Pero en esta votación no está demostrado del todo que los ' +
+    'custodios descifraran correctamente los órdenes de preferencia o las calificaciones.',
   isNotSound: 'El registro público no demuestra este resultado',
   isNotSoundStory:
     'No anuncie el resultado. Guarde el registro, porque es una prueba, y llame a las instituciones que mantienen la red.',

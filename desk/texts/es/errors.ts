@@ -6,7 +6,8 @@ export const ERRORS: Texts['errors'] = {
     'Ha ocurrido algo inesperado. No se ha perdido nada. Inténtelo de nuevo; si vuelve a ocurrir, llame a la persona que le ayuda.',
 
   'id-taken':
-    'Otro administrador ha publicado una elección con el identificador de su borrador. Esa elección no es la suya. Avise a los operadores de la red y empiece una elección nueva.',
+    'Otro administrador ha publicado una elección con el identificador de su borrador. ' +
+    'Esa elección no es la suya. Avise a los operadores de la red y empiece una elección nueva.',
   'passphrase-wrong':
     'Esta no es la contraseña de la clave. Escríbala de nuevo; las mayúsculas y las minúsculas son distintas.',
   'passphrase-missing': 'Escriba la contraseña de su clave.',
@@ -36,11 +37,14 @@ export const ERRORS: Texts['errors'] = {
   'roll-differs':
     'La lista publicada no coincide con la suya: tiene otro número de votantes u otros números de votos. No se ha firmado nada. Llame al responsable de la lista que la ha publicado.',
   'people-differ':
-    'La lista publicada no coincide con la suya: tiene otras personas u otros números de votos. No se ha firmado nada. Llame al responsable de la lista que la ha publicado.',
+    'La lista publicada no coincide con la suya: tiene otras personas u otros números de votos. ' +
+    'No se ha firmado nada. Llame al responsable de la lista que la ha publicado.',
   'register-secret':
-    'Este archivo contiene los códigos secretos de los votantes. Quien lo tenga puede votar en su lugar. No se ha firmado nada. Bórrelo, avise al otro responsable y pida register.csv.',
+    'Este archivo contiene los códigos secretos de los votantes. Quien lo tenga puede votar en su lugar. ' +
+    'No se ha firmado nada. Bórrelo, avise al otro responsable y pida register.csv.',
   'register-unfit':
-    'Este registro no corresponde a esta lista de códigos de votación. No se ha firmado nada. Pida de nuevo los dos archivos al otro responsable.',
+    'Este registro no corresponde a esta lista de códigos de votación. ' +
+    'No se ha firmado nada. Pida de nuevo los dos archivos al otro responsable.',
   'roll-unknown':
     'Este archivo no es la lista que se publicó. No se ha firmado nada. Pida de nuevo el archivo al otro responsable de la lista.',
   'roll-invalid':

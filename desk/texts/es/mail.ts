@@ -6,6 +6,9 @@ const ending = 'Atentamente,\nla oficina electoral'
 const questions = (contact: string): string =>
   contact === '' ? '¿Tiene alguna pregunta? Responda a este correo.' : `¿Tiene alguna pregunta? ${contact}`
 const where = (page: string): string => (page === '' ? '' : `Vote aquí: ${page}\n\n`)
+const BY_LINK =
+  'Vote aquí: {link}\n\n' +
+  'En un dispositivo compartido, escriba el código en una ventana privada: un enlace queda en el historial.\n\n'
 const NEVER =
   'Su código de votación es secreto. Nunca se lo pediremos, ni por correo electrónico ni por teléfono. No se lo dé a nadie.'
 
@@ -41,7 +44,8 @@ Este es su código de votación:
 
 {code}
 
-${page === '' ? '' : 'Vote aquí: {link}\n\nEn un dispositivo compartido, escriba el código en una ventana privada: un enlace queda en el historial.\n\n'}Quien tenga este código puede votar en su lugar. No reenvíe este correo y bórrelo después de la votación.
+${page === '' ? '' : BY_LINK}\
+Quien tenga este código puede votar en su lugar. No reenvíe este correo y bórrelo después de la votación.
 
 ${questions(contact)}
 

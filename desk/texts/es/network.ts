@@ -50,14 +50,19 @@ export const NETWORK: Texts['network'] = {
   untilUpgraded: 'Hasta que se actualice la red:',
   risks: {
     decryption:
-      'Un solo custodio de la clave de las papeletas puede falsear el descifrado. Podría elegir el resultado de una clasificación, hacer fracasar el intercambio de los códigos o bloquear un resultado.',
+      'Un solo custodio de la clave de las papeletas puede falsear el descifrado. ' +
+      'Podría elegir el resultado de una clasificación, ' +
+      'hacer fracasar el intercambio de los códigos o bloquear un resultado.',
     replays:
-      'Cualquiera puede volver a enviar mensajes firmados antiguos. Esto puede anular una lista de votantes, retrasar el recuento o repetir una propuesta antigua de las instituciones.',
+      'Cualquiera puede volver a enviar mensajes firmados antiguos. Esto puede anular una lista de votantes, ' +
+      'retrasar el recuento o repetir una propuesta antigua de las instituciones.',
     paperTotals:
-      'Un solo responsable de la lista puede anular los totales de votos en papel que los responsables habían acordado.',
+      'Un solo responsable de la lista puede anular los totales ' +
+      'de votos en papel que los responsables habían acordado.',
     limits:
       'Los límites del número de votaciones y papeletas solo funcionan si todas las instituciones los respetan.',
   },
   askForUpgrade: (version) =>
-    `Pida a las instituciones que llevan el registro que actualicen la red a la versión ${version} antes de que empiece su próxima votación.`,
+    'Pida a las instituciones que llevan el registro que actualicen la ' +
+    `red a la versión ${version} antes de que empiece su próxima votación.`,
 }

@@ -154,11 +154,15 @@ export const PAPER: Texts['paper'] = {
       ? 'Queda 1 nombre de sus listas por aclarar. Puede hacerlo después y tachar entonces a ese votante.'
       : `Quedan ${count} nombres de sus listas por aclarar. Puede hacerlo después y tachar entonces a esos votantes.`,
   rankings:
-    'Las ordenaciones y las valoraciones en papel no se cuentan. El resultado solo tiene las electrónicas, así que no puede decir quién ha ganado. Si tacha a votantes, tendrá que contar usted juntas las papeletas electrónicas y las de papel.',
+    'Las ordenaciones y las valoraciones en papel no se cuentan. ' +
+    'El resultado solo tiene las electrónicas, así que no puede decir quién ha ganado. ' +
+    'Si tacha a votantes, tendrá que contar usted juntas las papeletas electrónicas y las de papel.',
   station: 'Mesa electoral:',
   unchecked: '(sin comprobar)',
   uncheckedStory:
-    'El programa no puede comprobar los nombres señalados. Vienen del archivo de otro responsable, y los códigos que los acompañan podrían ser de otras personas. Las papeletas de esas personas no contarían.',
+    'El programa no puede comprobar los nombres señalados. ' +
+    'Vienen del archivo de otro responsable, y los códigos que los acompañan podrían ser de otras personas. ' +
+    'Las papeletas de esas personas no contarían.',
   trustQuestion: '¿Quiere tachar a votantes sin comprobar?',
   trust: 'Sí, confío en el otro responsable',
   noTrust: 'No, quitarles la marca',
@@ -183,9 +187,12 @@ export const PAPER: Texts['paper'] = {
   noFile: 'Elija el archivo que le ha dado el otro responsable.',
   badFile: 'Este no es un archivo con votantes en papel. Pídalo de nuevo al otro responsable.',
   contradicts: (names) =>
-    `Este archivo no coincide con el registro de este ordenador, por ejemplo aquí: ${names}. Podría quitar del recuento las papeletas de otras personas. No se ha marcado a ningún votante. Llame a los demás responsables.`,
+    `Este archivo no coincide con el registro de este ordenador, por ejemplo aquí: ${names}. ` +
+    'Podría quitar del recuento las papeletas de otras personas. ' +
+    'No se ha marcado a ningún votante. Llame a los demás responsables.',
   otherElection:
-    'Este archivo tiene votantes que no están en la lista de esta votación. No se ha marcado a ningún votante. Pida el archivo correcto.',
+    'Este archivo tiene votantes que no están en la lista de esta votación. ' +
+    'No se ha marcado a ningún votante. Pida el archivo correcto.',
 
   lateTitle: 'La votación ha terminado',
   allDone: 'Todos los votantes marcados se tacharon a tiempo. Nadie ha votado dos veces.',

@@ -77,24 +77,34 @@ export const CODES: Texts['codes'] = {
     'Los demás responsables necesitan este archivo para comparar la lista. Es público y no contiene nombres.',
   saveRoll: 'Guardar el archivo para los demás responsables',
   registerStory:
-    'También necesitan el registro, para comparar las personas. Contiene nombres, pero no códigos de votación, y revela quién ha votado. Entréguelo solo a los demás responsables, y no por correo electrónico corriente.',
+    'También necesitan el registro, para comparar las personas. ' +
+    'Contiene nombres, pero no códigos de votación, y revela quién ha votado. ' +
+    'Entréguelo solo a los demás responsables, y no por correo electrónico corriente.',
   saveRegister: 'Guardar el registro',
   replaces:
-    'Esta lista sustituye a la anterior. El programa crea códigos de votación nuevos y borra los antiguos. Los demás responsables necesitan los archivos nuevos y deben firmar otra vez.',
+    'Esta lista sustituye a la anterior. El programa crea códigos de votación nuevos y borra los antiguos. ' +
+    'Los demás responsables necesitan los archivos nuevos y deben firmar otra vez.',
 }
 
 export const COMPARE: Texts['compare'] = {
   title: 'Comparar y firmar la lista de votantes',
   story: (publisher, count) =>
-    `${publisher} ha publicado una lista de códigos de votación. El programa compara su registro con la lista de usted (votantes: ${count}): cada persona y su número de votos. Solo firma si todo coincide. Conserva el registro para comprobar después a quienes votan en papel.`,
+    `${publisher} ha publicado una lista de códigos de votación. ` +
+    'El programa compara su registro con la lista de usted (votantes: ' +
+    `${count}): cada persona y su número de votos. Solo firma si todo coincide. ` +
+    'Conserva el registro para comprobar después a quienes votan en papel.',
   keepStory:
-    'Los responsables han aceptado la lista. Hasta que empiece la votación, todavía puede comparar el registro con su propia lista. El programa conserva entonces el registro para comprobar a quienes votan en papel.',
+    'Los responsables han aceptado la lista. ' +
+    'Hasta que empiece la votación, todavía puede comparar el registro con su propia lista. ' +
+    'El programa conserva entonces el registro para comprobar a quienes votan en papel.',
   limits: 'Lo que esta comparación no puede mostrar',
   limitsStory: (publisher) => `${publisher} creó los códigos de votación y todavía puede:`,
   limitsList: [
     'votar por personas que no votan. Se nota si una de ellas pregunta si ha llegado una papeleta a su nombre.',
-    'enviar un código falso, o ninguno. Se nota cuando esas personas no pueden votar, así que tome en serio sus quejas.',
-    'poner códigos junto a nombres equivocados en el registro. Se nota si a alguien se le dice que votó en papel y no es cierto.',
+    'enviar un código falso, o ninguno. ' +
+      'Se nota cuando esas personas no pueden votar, así que tome en serio sus quejas.',
+    'poner códigos junto a nombres equivocados en el registro. ' +
+      'Se nota si a alguien se le dice que votó en papel y no es cierto.',
   ],
   twoLists: (publisher) =>
     `Usted también ha publicado una lista de códigos, y solo puede valer una. Llame a ${publisher} y pónganse de acuerdo en una. Si es la otra, fírmela aquí; sus propios códigos dejan entonces de valer.`,

@@ -53,7 +53,9 @@ const TOTALS: Texts['afterwards']['totals'] = {
 
   same: 'Les deux personnes ont tapé les mêmes totaux :',
   revealing:
-    'Ces totaux seront publics et montrent comment les personnes ont voté sur papier. Il n’y a qu’un bulletin papier, ou tous ont la même réponse. Consultez le bureau qui organise l’élection avant de signer.',
+    'Ces totaux seront publics et montrent comment les personnes ont voté sur papier. ' +
+    'Il n’y a qu’un bulletin papier, ou tous ont la même réponse. ' +
+    'Consultez le bureau qui organise l’élection avant de signer.',
   doubtful: 'Il y a peut-être une erreur. Comparez avec la feuille de dépouillement avant de signer :',
   otherNumber: (ballots, struck) =>
     `Bulletins papier : ${ballots}. Électeurs rayés parce qu’ils ont voté sur papier : ${struck}. Les deux nombres devraient être les mêmes.`,
@@ -74,11 +76,16 @@ const TOTALS: Texts['afterwards']['totals'] = {
   agreed:
     'Les responsables de la liste sont d’accord sur les totaux des bulletins papier. Ils font partie du résultat.',
   overRoll:
-    'Il y a plus de bulletins ou de voix que la liste des électeurs n’en compte. De tels totaux ne peuvent pas être retenus. Recomptez, puis saisissez de nouveau tous les totaux.',
+    'Il y a plus de bulletins ou de voix que la liste des électeurs n’en compte. ' +
+    'De tels totaux ne peuvent pas être retenus. Recomptez, puis saisissez de nouveau tous les totaux.',
   challenging:
-    'Vous avez signé ces totaux, mais ils ne comptent pas : les responsables se sont accordés sur d’autres. Les vôtres ne les remplacent que si assez de responsables les signent. Un responsable qui les a signés avant cet accord doit signer de nouveau.',
+    'Vous avez signé ces totaux, mais ils ne comptent pas : les responsables se sont accordés sur d’autres. ' +
+    'Les vôtres ne les remplacent que si assez de responsables les signent. ' +
+    'Un responsable qui les a signés avant cet accord doit signer de nouveau.',
   overruled:
-    'Vous avez signé ces totaux, mais ils ne comptent pas : les responsables se sont ensuite accordés sur d’autres. Si vous pensez que les vôtres sont justes, recomptez, saisissez de nouveau tous les totaux et signez de nouveau. Votre signature précédente ne suffit pas.',
+    'Vous avez signé ces totaux, mais ils ne comptent pas : ' +
+    'les responsables se sont ensuite accordés sur d’autres. Si vous pensez que les vôtres sont justes, recomptez, ' +
+    'saisissez de nouveau tous les totaux et signez de nouveau. Votre signature précédente ne suffit pas.',
   othersAgreed: 'Les responsables se sont accordés sur ces totaux, qui comptent maintenant :',
   disagree:
     'D’autres responsables ont signé d’autres totaux. Appelez-les, et comptez à nouveau ensemble ce qui suit :',
@@ -126,7 +133,9 @@ const RESULT: Texts['afterwards']['result'] = {
   isSound: (ballots) =>
     `Le programme a recompté tous les bulletins électroniques (${ballots}). Leur résultat est juste.`,
   isUnproven: (ballots) =>
-    `Le programme a recompté tous les bulletins électroniques (${ballots}) et n’a trouvé aucune erreur. Mais pour ce vote, il n’est pas entièrement prouvé que les dépositaires ont déchiffré correctement les classements ou les mentions.`,
+    `Le programme a recompté tous les bulletins électroniques (${ballots}) et n’a trouvé aucune erreur. ` +
+    'Mais pour ce vote, il n’est pas entièrement prouvé que les ' +
+    'dépositaires ont déchiffré correctement les classements ou les mentions.',
   isNotSound: 'Le registre public ne prouve pas ce résultat',
   isNotSoundStory:
     'N’annoncez pas le résultat. Enregistrez le registre, car c’est une preuve, et appelez les institutions qui gèrent le réseau.',
@@ -182,7 +191,8 @@ const PUT_AWAY: Texts['afterwards']['putAway'] = {
       '',
       'Ces fichiers prouvent le résultat. Tous sont publics.',
       '',
-      'report.html      le rapport, en anglais. Tout navigateur l’ouvre ; il dit aussi comment tout vérifier à nouveau.',
+      'report.html      le rapport, en anglais. ' +
+        'Tout navigateur l’ouvre ; il dit aussi comment tout vérifier à nouveau.',
       'result.xlsx      le résultat sous forme de tableau',
       'election.bel     le registre public avec tous les bulletins, qui sont chiffrés',
       'election.proofs  les preuves du déchiffrement, si le vote en a, à garder à côté de election.bel',

@@ -6,7 +6,8 @@ export const ERRORS: Texts['errors'] = {
     'Il s’est passé quelque chose d’inattendu. Rien n’est perdu. Réessayez ; si cela se reproduit, appelez la personne qui vous aide.',
 
   'id-taken':
-    'Un autre administrateur a publié une élection sous l’identifiant de votre projet. Cette élection n’est pas la vôtre. Prévenez les opérateurs du réseau et commencez une nouvelle élection.',
+    'Un autre administrateur a publié une élection sous l’identifiant de votre projet. ' +
+    'Cette élection n’est pas la vôtre. Prévenez les opérateurs du réseau et commencez une nouvelle élection.',
   'passphrase-wrong':
     'Ce n’est pas le mot de passe de la clé. Tapez-le à nouveau ; les majuscules et les minuscules sont différentes.',
   'passphrase-missing': 'Tapez le mot de passe de votre clé.',
@@ -35,11 +36,14 @@ export const ERRORS: Texts['errors'] = {
   'roll-differs':
     'La liste publiée ne correspond pas à la vôtre : elle a un autre nombre d’électeurs ou de voix. Rien n’a été signé. Appelez le responsable de la liste qui l’a publiée.',
   'people-differ':
-    'La liste publiée ne correspond pas à la vôtre : elle contient d’autres personnes ou d’autres nombres de voix. Rien n’a été signé. Appelez le responsable de la liste qui l’a publiée.',
+    'La liste publiée ne correspond pas à la vôtre : elle contient d’autres personnes ou d’autres nombres de voix. ' +
+    'Rien n’a été signé. Appelez le responsable de la liste qui l’a publiée.',
   'register-secret':
-    'Ce fichier contient les codes secrets des électeurs. Toute personne qui l’a peut voter à leur place. Rien n’a été signé. Supprimez-le, prévenez l’autre responsable et demandez register.csv.',
+    'Ce fichier contient les codes secrets des électeurs. Toute personne qui l’a peut voter à leur place. ' +
+    'Rien n’a été signé. Supprimez-le, prévenez l’autre responsable et demandez register.csv.',
   'register-unfit':
-    'Ce registre ne correspond pas à cette liste de codes de vote. Rien n’a été signé. Redemandez les deux fichiers à l’autre responsable.',
+    'Ce registre ne correspond pas à cette liste de codes de vote. ' +
+    'Rien n’a été signé. Redemandez les deux fichiers à l’autre responsable.',
   'roll-unknown':
     'Ce fichier n’est pas la liste qui a été publiée. Rien n’a été signé. Redemandez le fichier à l’autre responsable de la liste.',
   'roll-invalid':

@@ -6,6 +6,9 @@ const ending = 'Cordialement,\nLe service des élections'
 const questions = (contact: string): string =>
   contact === '' ? 'Des questions ? Répondez à cet e-mail.' : `Des questions ? ${contact}`
 const where = (page: string): string => (page === '' ? '' : `Votez ici : ${page}\n\n`)
+const BY_LINK =
+  'Votez ici : {link}\n\n' +
+  'Sur un appareil partagé, tapez le code dans une fenêtre privée : un lien reste dans l’historique.\n\n'
 const NEVER =
   'Votre code de vote est secret. Nous ne le demandons jamais, ni par e-mail ni par téléphone. Ne le donnez à personne.'
 
@@ -41,7 +44,8 @@ Voici votre code de vote :
 
 {code}
 
-${page === '' ? '' : 'Votez ici : {link}\n\nSur un appareil partagé, tapez le code dans une fenêtre privée : un lien reste dans l’historique.\n\n'}Quiconque a ce code peut voter à votre place. Ne transférez pas cet e-mail, et supprimez-le après le vote.
+${page === '' ? '' : BY_LINK}\
+Quiconque a ce code peut voter à votre place. Ne transférez pas cet e-mail, et supprimez-le après le vote.
 
 ${questions(contact)}
 

@@ -49,14 +49,18 @@ export const NETWORK: Texts['network'] = {
   untilUpgraded: 'Tant que le réseau n’est pas mis à jour :',
   risks: {
     decryption:
-      'Un seul détenteur de la clé des bulletins peut falsifier le déchiffrement. Il pourrait choisir le résultat d’un classement, faire échouer l’échange des codes ou bloquer un résultat.',
+      'Un seul détenteur de la clé des bulletins peut falsifier le déchiffrement. ' +
+      'Il pourrait choisir le résultat d’un classement, faire échouer l’échange des codes ou bloquer un résultat.',
     replays:
-      'N’importe qui peut renvoyer d’anciens messages signés. Cela peut annuler une liste des électeurs, retarder le dépouillement ou répéter une ancienne proposition des institutions.',
+      'N’importe qui peut renvoyer d’anciens messages signés. Cela peut annuler une liste des électeurs, ' +
+      'retarder le dépouillement ou répéter une ancienne proposition des institutions.',
     paperTotals:
-      'Un seul responsable de la liste peut annuler des totaux de bulletins papier sur lesquels les responsables s’étaient accordés.',
+      'Un seul responsable de la liste peut annuler des totaux de ' +
+      'bulletins papier sur lesquels les responsables s’étaient accordés.',
     limits:
       'Les limites du nombre de votes et de bulletins ne valent que si chaque institution les respecte.',
   },
   askForUpgrade: (version) =>
-    `Demandez aux institutions qui tiennent le registre de passer le réseau à la version ${version} avant l’ouverture de votre prochain vote.`,
+    'Demandez aux institutions qui tiennent le registre de passer le réseau ' +
+    `à la version ${version} avant l’ouverture de votre prochain vote.`,
 }

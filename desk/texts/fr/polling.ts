@@ -158,11 +158,16 @@ export const PAPER: Texts['paper'] = {
   unclearLeft: (count) =>
     `Noms de vos listes qu’il faut encore trouver : ${count}. Vous pourrez le faire ensuite, et rayer alors ces électeurs.`,
   rankings:
-    'Les classements et les mentions sur papier ne sont pas comptés. Le résultat ne contient que les bulletins électroniques et ne peut donc pas dire qui a gagné. Si vous rayez des électeurs, vous devrez compter vous-même ensemble les bulletins électroniques et les bulletins papier.',
+    'Les classements et les mentions sur papier ne sont pas comptés. ' +
+    'Le résultat ne contient que les bulletins électroniques et ne peut donc pas dire qui a gagné. ' +
+    'Si vous rayez des électeurs, ' +
+    'vous devrez compter vous-même ensemble les bulletins électroniques et les bulletins papier.',
   station: 'Bureau de vote :',
   unchecked: '(non vérifié)',
   uncheckedStory:
-    'Le programme ne peut pas vérifier les noms signalés. Ils viennent du fichier d’un autre responsable, et les codes associés pourraient appartenir à d’autres personnes. Les bulletins de ces personnes ne compteraient alors pas.',
+    'Le programme ne peut pas vérifier les noms signalés. Ils viennent du fichier d’un autre responsable, ' +
+    'et les codes associés pourraient appartenir à d’autres personnes. ' +
+    'Les bulletins de ces personnes ne compteraient alors pas.',
   trustQuestion: 'Voulez-vous rayer des électeurs non vérifiés ?',
   trust: 'Oui, je me fie à l’autre responsable',
   noTrust: 'Non, les décocher',
@@ -187,9 +192,12 @@ export const PAPER: Texts['paper'] = {
   noFile: 'Choisissez le fichier que l’autre responsable vous a donné.',
   badFile: 'Ce n’est pas un fichier d’électeurs sur papier. Redemandez-le à l’autre responsable.',
   contradicts: (names) =>
-    `Ce fichier ne correspond pas au registre de cet ordinateur, par exemple ici : ${names}. Il pourrait retirer du décompte les bulletins d’autres personnes. Aucun électeur n’a été coché. Appelez les autres responsables.`,
+    `Ce fichier ne correspond pas au registre de cet ordinateur, par exemple ici : ${names}. ` +
+    'Il pourrait retirer du décompte les bulletins d’autres personnes. ' +
+    'Aucun électeur n’a été coché. Appelez les autres responsables.',
   otherElection:
-    'Ce fichier contient des électeurs qui ne sont pas sur la liste de ce vote. Aucun électeur n’a été coché. Demandez le bon fichier.',
+    'Ce fichier contient des électeurs qui ne sont pas sur la liste de ce vote. ' +
+    'Aucun électeur n’a été coché. Demandez le bon fichier.',
 
   lateTitle: 'Le vote est terminé',
   allDone: 'Tous les électeurs cochés ont été rayés à temps. Personne n’a voté deux fois.',

@@ -79,24 +79,35 @@ export const CODES: Texts['codes'] = {
     'Les autres responsables ont besoin de ce fichier pour comparer la liste. Il est public et ne contient aucun nom.',
   saveRoll: 'Enregistrer le fichier pour les autres responsables',
   registerStory:
-    'Il leur faut aussi le registre, pour comparer les personnes. Il contient des noms mais aucun code de vote, et il révèle qui a voté. Ne le donnez qu’aux autres responsables, et pas par e-mail ordinaire.',
+    'Il leur faut aussi le registre, pour comparer les personnes. ' +
+    'Il contient des noms mais aucun code de vote, et il révèle qui a voté. ' +
+    'Ne le donnez qu’aux autres responsables, et pas par e-mail ordinaire.',
   saveRegister: 'Enregistrer le registre',
   replaces:
-    'Cette liste remplace la précédente. Le programme crée de nouveaux codes de vote et supprime les anciens. Les autres responsables ont besoin des nouveaux fichiers et doivent signer de nouveau.',
+    'Cette liste remplace la précédente. Le programme crée de nouveaux codes de vote et supprime les anciens. ' +
+    'Les autres responsables ont besoin des nouveaux fichiers et doivent signer de nouveau.',
 }
 
 export const COMPARE: Texts['compare'] = {
   title: 'Comparer la liste des électeurs et la signer',
   story: (publisher, count) =>
-    `${publisher} a publié une liste de codes de vote. Le programme compare son registre avec votre propre liste (électeurs : ${count}) : chaque personne, et son nombre de voix. Il ne signe que si les deux concordent. Il conserve le registre pour vérifier plus tard les électeurs qui votent sur papier.`,
+    `${publisher} a publié une liste de codes de vote. ` +
+    `Le programme compare son registre avec votre propre liste (électeurs : ${count}) : ` +
+    'chaque personne, et son nombre de voix. Il ne signe que si les deux concordent. ' +
+    'Il conserve le registre pour vérifier plus tard les électeurs qui votent sur papier.',
   keepStory:
-    'Les responsables ont accepté la liste. Jusqu’au début du vote, vous pouvez encore comparer son registre avec votre propre liste. Le programme conserve alors le registre pour vérifier les électeurs qui votent sur papier.',
+    'Les responsables ont accepté la liste. ' +
+    'Jusqu’au début du vote, vous pouvez encore comparer son registre avec votre propre liste. ' +
+    'Le programme conserve alors le registre pour vérifier les électeurs qui votent sur papier.',
   limits: 'Ce que cette comparaison ne peut pas montrer',
   limitsStory: (publisher) => `${publisher} a créé les codes de vote et peut encore :`,
   limitsList: [
-    'voter à la place de personnes qui ne votent pas. Cela se voit si l’une d’elles demande si un bulletin est arrivé à son nom.',
-    'envoyer un code faux, ou aucun code. Cela se voit quand ces personnes ne peuvent pas voter. Prenez donc leurs réclamations au sérieux.',
-    'associer des codes aux mauvais noms dans le registre. Cela se voit si une personne apprend qu’elle a voté sur papier alors que c’est faux.',
+    'voter à la place de personnes qui ne votent pas. ' +
+      'Cela se voit si l’une d’elles demande si un bulletin est arrivé à son nom.',
+    'envoyer un code faux, ou aucun code. Cela se voit quand ces personnes ne peuvent pas voter. ' +
+      'Prenez donc leurs réclamations au sérieux.',
+    'associer des codes aux mauvais noms dans le registre. ' +
+      'Cela se voit si une personne apprend qu’elle a voté sur papier alors que c’est faux.',
   ],
   twoLists: (publisher) =>
     `Vous aussi, vous avez publié une liste de codes, et une seule peut compter. Appelez ${publisher} et mettez-vous d’accord sur une liste. Si c’est l’autre, signez-la ici ; vos propres codes ne valent alors plus rien.`,

@@ -11,11 +11,15 @@ export type Risk = 'decryption' | 'replays' | 'paperTotals' | 'limits'
 const RISKS: Readonly<Record<Risk, { readonly endsWith: number; readonly text: string }>> = {
   decryption: {
     endsWith: 4,
-    text: 'one trustee can falsify a decryption, and so choose the result of a ranking, spoil an exchange or block a result',
+    text:
+      'one trustee can falsify a decryption, ' +
+      'and so choose the result of a ranking, spoil an exchange or block a result',
   },
   replays: {
     endsWith: 4,
-    text: 'a stranger can send old parts and signatures of a roll, shuffles and motions again, and so undo or delay them',
+    text:
+      'a stranger can send old parts and signatures of a roll, ' +
+      'shuffles and motions again, and so undo or delay them',
   },
   paperTotals: {
     endsWith: 4,
@@ -40,7 +44,8 @@ export function risksText(version: number): string | undefined {
   return [
     `this network has protocol version ${version}, in which:`,
     ...risks.map((risk) => `  - ${RISKS[risk].text}`),
-    `Ask its validators to upgrade to version ${NEWEST_VERSION}${steps}, before the next election opens (psephos governance --help).`,
+    `Ask its validators to upgrade to version ${NEWEST_VERSION}${steps}, ` +
+      'before the next election opens (psephos governance --help).',
   ].join('\n')
 }
 

@@ -90,7 +90,8 @@ export function exchangePreview(
   const span = (times: typeof first): string => durationText(times.closesAt - times.opensAt)
   return [
     '',
-    'Voters exchange their tickets for credentials before the election, so registrars learn who votes only if the trustees help them:',
+    'Voters exchange their tickets for credentials before the election, ' +
+      'so registrars learn who votes only if the trustees help them:',
     `   until ${at(first.opensAt)}`,
     '      voters log in; then registrars publish and sign the roll of each exchange',
     `   ${at(first.opensAt)}, ${span(first)} long`,

@@ -70,7 +70,8 @@ function notesOn(questions: readonly AnyQuestion[]): readonly string[] {
     ? [
         '',
         'After the election, everybody can see each ranking and each grade, without the voter. So a voter can be asked for an unusual one as a proof. Ties go to the answer that stands first, unless the draft says otherwise.',
-        'If people also vote on paper, psephos names no winners by itself: their rankings and grades must be counted together with the electronic ones.',
+        'If people also vote on paper, psephos names no winners by itself: ' +
+          'their rankings and grades must be counted together with the electronic ones.',
       ]
     : []
 }

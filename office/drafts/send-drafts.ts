@@ -30,7 +30,9 @@ export async function knownUuids({ client }: Pick<Connection, 'client'>): Promis
   return new Set(orFail(await client.elections()).elections.map(({ uuid }) => uuid))
 }
 
-/** Sends these drafts and waits until all are final. Fails if the network has another election under one of their uuids. */
+/**
+ * Sends these drafts and waits until all are final. Fails if the network has another election under one of their uuids.
+ */
 export async function sendDrafts(
   connection: Connection,
   drafts: readonly ElectionDraft[],
@@ -76,7 +78,8 @@ function requireOwn(record: ElectionRecord, sent: SignedDraft): void {
 function idTaken({ draft, administrator }: ElectionRecord): OfficeError {
   return new OfficeError(
     'id-taken',
-    `the election ${draft.uuid} is not yours: the administrator with the key ${toHex(administrator)} took its id first. ` +
+    `the election ${draft.uuid} is not yours: ` +
+      `the administrator with the key ${toHex(administrator)} took its id first. ` +
       'Give this id to no voter. Tell the validators, and draft your election again with another "uuid"',
   )
 }

@@ -42,7 +42,10 @@ export async function requireExchanged(
   )
 }
 
-/** Fails if the roll is for an exchange that does not count for its election, or has a ticket of another group. Warns of a small group. */
+/**
+ * Fails if the roll is for an exchange that does not count for its election, or has a ticket of another group. Warns of
+ * a small group.
+ */
 async function requireSoundExchange(
   client: Client,
   record: ElectionRecord,
@@ -60,7 +63,8 @@ async function requireSoundExchange(
       'the exchanges before it leave no place for it, or have other times'
     throw new OfficeError(
       'roll-differs',
-      `exchange ${uuid} does not count for election ${stated.election}: ${fault}. Do not sign a roll for it; tell the other registrars`,
+      `exchange ${uuid} does not count for election ${stated.election}: ${fault}. ` +
+        'Do not sign a roll for it; tell the other registrars',
     )
   }
   // The ledger cannot strike off such a ticket if its owner votes on paper.
@@ -68,10 +72,14 @@ async function requireSoundExchange(
   if (strays.length > 0)
     throw new OfficeError(
       'roll-differs',
-      `${file} has tickets of another group than that of exchange ${uuid} (${strays.length} of ${entries.length}); use the roll that was made for this exchange`,
+      `${file} has tickets of another group than that of exchange ${uuid} (${strays.length} of ${entries.length}); ` +
+        'use the roll that was made for this exchange',
     )
   if (stated.groups > 1 && entries.length < EXCHANGE_VOTERS_MIN)
     desk.warn(
-      `exchange ${uuid} has only ${count(entries.length, 'ticket')}, because the administrator split the voters into ${stated.groups} groups. Voters hide only within their group, so registrars can tell or guess whose credential is whose. Fewer groups would do: ask the administrator for a new draft.`,
+      `exchange ${uuid} has only ${count(entries.length, 'ticket')}, ` +
+        `because the administrator split the voters into ${stated.groups} groups. ` +
+        'Voters hide only within their group, so registrars can tell or guess whose credential is whose. ' +
+        'Fewer groups would do: ask the administrator for a new draft.',
     )
 }

@@ -176,7 +176,8 @@ export async function requireOneGroupEach(
   if (twice !== undefined && !despiteExchange)
     throw new OfficeError(
       'people-differ',
-      `${twice}. Do not sign; call the registrar who made the rolls. If you are replacing the rolls of all exchanges, add --despite-exchange`,
+      `${twice}. Do not sign; call the registrar who made the rolls. ` +
+        'If you are replacing the rolls of all exchanges, add --despite-exchange',
     )
   if (twice !== undefined) desk.warn(`${twice}.`)
   whole.push(...noted.filter(({ isWhole }) => isWhole))
@@ -184,7 +185,11 @@ export async function requireOneGroupEach(
   const unknown = rivals.filter((one) => !isAmong(one, compared)).map(({ read }) => read.record.draft.uuid)
   if (unknown.length > 0)
     desk.warn(
-      `NOT COMPARED: whether these people have second tickets in ${unknown.length} other exchanges of the election: ${quotedNames(unknown)}. A roll that is only published can still be replaced. When their rolls are accepted, run psephos roll sign for this roll with the registers of all exchanges after --register.`,
+      'NOT COMPARED: ' +
+        `whether these people have second tickets in ${unknown.length} other exchanges of the election: ` +
+        `${quotedNames(unknown)}. A roll that is only published can still be replaced. ` +
+        'When their rolls are accepted, ' +
+        'run psephos roll sign for this roll with the registers of all exchanges after --register.',
     )
   return twice === undefined ? compared : []
 }
@@ -203,7 +208,10 @@ export async function warnOfUncomparedGroups(
   if (lines.some((line) => held.every((one) => isAmong(one, line.split(' '))))) return
   const uuids = held.map(({ read }) => read.record.draft.uuid)
   desk.warn(
-    `NOT COMPARED: whether a person had tickets in more than one of the exchanges ${quotedNames(uuids)}, and so can vote twice. To compare, run psephos roll sign ${uuids[0]} ROLL --voters FILE --register FILE... with the roll of that exchange and the registers of all of them.`,
+    'NOT COMPARED: ' +
+      `whether a person had tickets in more than one of the exchanges ${quotedNames(uuids)}, and so can vote twice. ` +
+      `To compare, run psephos roll sign ${uuids[0]} ROLL --voters FILE --register FILE... ` +
+      'with the roll of that exchange and the registers of all of them.',
   )
 }
 
@@ -222,5 +230,8 @@ function twiceText(all: readonly Holders[]): string | undefined {
       uuids.add(earlier.uuid).add(holders.uuid)
     }
   if (names.size === 0) return undefined
-  return `${names.size} people have tickets in more than one of the exchanges ${quotedNames([...uuids])}, so they could vote twice: ${quotedNames([...names])}`
+  return (
+    `${names.size} people have tickets in more than one of the exchanges ${quotedNames([...uuids])}, ` +
+    `so they could vote twice: ${quotedNames([...names])}`
+  )
 }

@@ -47,7 +47,8 @@ export async function writeExchangedRoll(
   if (excess !== undefined)
     throw new OfficeError(
       'roll-differs',
-      `${excess.tickets} were exchanged, but ${options.voters} has only ${excess.people}; somebody has added voters. Compare the rolls of the exchanges with the list, and do not sign`,
+      `${excess.tickets} were exchanged, but ${options.voters} has only ${excess.people}; ` +
+        'somebody has added voters. Compare the rolls of the exchanges with the list, and do not sign',
     )
   if (roll.entries.length === 0)
     throw new OfficeError('roll-empty', 'nobody handed in a credential, so nobody could vote')

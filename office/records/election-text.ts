@@ -34,7 +34,10 @@ export function turnout(record: ElectionRecord): string {
   if (exchangeIn(draft.questions) !== undefined)
     return `${voted} of ${count(roll?.voters ?? 0, 'ticket')} were exchanged, with ${count(ballots, 'ballot')}.`
   if (onPaper > 0)
-    return `${voted + onPaper} of ${roll?.voters ?? 0} voters voted: ${onPaper} on paper, and ${voted} electronically, with ${ballots} ballots.`
+    return (
+      `${voted + onPaper} of ${roll?.voters ?? 0} voters voted: ` +
+      `${onPaper} on paper, and ${voted} electronically, with ${ballots} ballots.`
+    )
   return `${voted} of ${roll?.voters ?? 0} voters voted, with ${ballots} ballots.`
 }
 
@@ -140,7 +143,8 @@ export function electionText(
       ? []
       : [
           '',
-          'These exchanges make the roll, so that registrars do not learn who votes unless the trustees help them (psephos roll exchange).',
+          'These exchanges make the roll, ' +
+            'so that registrars do not learn who votes unless the trustees help them (psephos roll exchange).',
           indent(exchangesTable(exchanges)),
         ]
   return [pairs(known), ...before, '', indent(people), '', ...dangers, ...facts, ...questions].join('\n')

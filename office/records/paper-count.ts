@@ -56,7 +56,8 @@ export async function statePaperCount(
 }
 
 const REVEALING =
-  'These totals will be public, and they show how the people on paper voted: there is only one paper ballot, or all have the same answer.'
+  'These totals will be public, and they show how the people on paper voted: ' +
+  'there is only one paper ballot, or all have the same answer.'
 
 /** States totals, unless this registrar's last statement is the same and was not overruled. */
 export function statePaperTotals(

@@ -69,7 +69,10 @@ export function paperStanding(record: ElectionRecord): PaperStanding {
   }
 }
 
-/** Whether totals show how each voter on paper has voted: there is one ballot, or all have the same answer to a question. */
+/**
+ * Whether totals show how each voter on paper has voted: there is one ballot, or all have the same answer to a
+ * question.
+ */
 export function revealsVotes({ ballots, counts }: PaperTotals): boolean {
   const reveals = (row: readonly bigint[]): boolean => {
     const chosen = row.filter((count) => count > 0n)

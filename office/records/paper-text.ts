@@ -44,10 +44,14 @@ export function paperText(record: ElectionRecord): string | undefined {
   if (paper === undefined && record.tickets === undefined) return undefined
   const { struck = 0, withdrawn = 0 } = paper ?? {}
   const undecided = undecidedStrikes(record)
-  const struckOff = `${votersAre(struck)} struck off, because they voted on paper. ${withdrawn} of them had also cast an electronic ballot, which does not count.`
+  const struckOff =
+    `${votersAre(struck)} struck off, because they voted on paper. ` +
+    `${withdrawn} of them had also cast an electronic ballot, which does not count.`
+  const subject = undecided === 1 ? 'voter is' : 'voters are'
   const waiting =
     undecided > 0
-      ? ` ${undecided} more ${undecided === 1 ? 'voter is' : 'voters are'} not struck off, because fewer than ${draft.registrarThreshold} registrars have named them.`
+      ? ` ${undecided} more ${subject} not struck off, ` +
+        `because fewer than ${draft.registrarThreshold} registrars have named them.`
       : ''
   const said = struckOff + ticketsText(record) + waiting
   return phase === 'decrypting' || phase === 'tallied' ? `${said} ${countText(record)}` : said
@@ -75,20 +79,25 @@ function countText(record: ElectionRecord): string {
       count('over-roll') === 0
         ? ''
         : ` The totals of ${count('over-roll')} exceed the roll, and cannot count.`
-    return `${fates.length} registrars have stated totals of the paper ballots. Totals are valid once ${registrarThreshold} registrars state the same ones${alone}.${excess}`
+    return (
+      `${fates.length} registrars have stated totals of the paper ballots. ` +
+      `Totals are valid once ${registrarThreshold} registrars state the same ones${alone}.${excess}`
+    )
   }
   const difference = totals.ballots - votersOnPaper(record)
   const causes =
     (record.tickets?.opened ?? 0) === 0
       ? 'Ask the registrars why.'
       : 'The cause can be a mistake of the registrars, or a voter who handed in a false credential at the exchange.'
+  const gap = `${Math.abs(difference)} ${difference > 0 ? 'more' : 'fewer'}`
   const counted =
     difference === 0
       ? `${totals.ballots} paper ballots were counted: as many as voters struck off.`
-      : `${totals.ballots} paper ballots were counted: ${Math.abs(difference)} ${difference > 0 ? 'more' : 'fewer'} than voters struck off. ${causes}`
+      : `${totals.ballots} paper ballots were counted: ${gap} than voters struck off. ${causes}`
   return count('challenging') === 0
     ? counted
-    : `${counted} ${count('challenging')} registrars state other totals, which count only if ${registrarThreshold} agree on them.`
+    : `${counted} ${count('challenging')} registrars state other totals, ` +
+        `which count only if ${registrarThreshold} agree on them.`
 }
 
 /** Tells a registrar what became of the totals that it has just stated, if they do not count and more is to say. */
@@ -99,6 +108,7 @@ export function fateText({ draft, safeguards }: ElectionRecord, fate: Fate): rea
   const again =
     safeguards === undefined ? '' : ' A registrar who stated them before the agreement must state them again.'
   return [
-    `Your totals do not count: the registrars have agreed on others. These stand until ${draft.registrarThreshold} registrars state yours.${again}`,
+    'Your totals do not count: the registrars have agreed on others. ' +
+      `These stand until ${draft.registrarThreshold} registrars state yours.${again}`,
   ]
 }

@@ -38,7 +38,8 @@ function instructions({ election, uuid, question, number, method, ballots, recor
   ]
   return html`<header><p class="kind">Ballots to count by hand</p><h1>${foreign(election)}</h1>
 <h2>${foreign(question)}</h2>
-<p>These are all ${count(ballots.length, 'ballot')} that count, each on a page of its own. The trustees have shuffled them, so their order does not show whose they are. Their numbers are
+<p>These are all ${count(ballots.length, 'ballot')} that count, each on a page of its own. \
+The trustees have shuffled them, so their order does not show whose they are. Their numbers are
 those of the result in the public record.</p>
 <ol>${steps.map((step) => html`<li>${step}</li>\n`)}</ol>
 <p>Compare your count with the one that any computer makes from the public record:</p>

@@ -43,7 +43,10 @@ export async function reportElection(
   return content
 }
 
-/** Writes the report of an election, and the archive that the report describes with its proofs. All replace earlier files. */
+/**
+ * Writes the report of an election, and the archive that the report describes with its proofs. All replace earlier
+ * files.
+ */
 export async function keepRecord(
   uuid: string,
   files: { readonly report: string; readonly archive: string },

@@ -5,8 +5,10 @@ import { type Html, html } from './html.ts'
 
 export function checksSection(audit: AuditReport): Html {
   const { checks, ballots } = audit
-  return html`<p><strong>${outcomeText(audit)}</strong> For this report the whole public record was recounted, with all of its ${ballots} ballots and without
-    trusting the machines that kept it. The recount itself decrypts nothing: it checks the proofs that come with each ballot and each decryption.</p>
+  return html`<p><strong>${outcomeText(audit)}</strong> \
+For this report the whole public record was recounted, with all of its ${ballots} ballots and without
+    trusting the machines that kept it. \
+The recount itself decrypts nothing: it checks the proofs that come with each ballot and each decryption.</p>
     <table class="checks"><caption>Checks of the public record</caption>
     <thead><tr><th scope="col">No.</th><th scope="col">What was checked</th><th scope="col">Outcome</th></tr></thead>
     <tbody>${checks.map(checkRow)}</tbody></table>`

@@ -16,7 +16,8 @@ export function countHtml(question: NumbersQuestion, ballots: Numbers, hasPaper:
     hasPaper === undefined && exchangeIn([question]) === undefined
       ? html`<p>${PLAIN_ENGLISH.texts.paperUnknown}</p>`
       : undefined
-  return html`<h3>${foreign(question.question)}</h3>${partsHtml(explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper))}${apart}`
+  const explanation = partsHtml(explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper))
+  return html`<h3>${foreign(question.question)}</h3>${explanation}${apart}`
 }
 
 /** Formats an explanation in any language. */

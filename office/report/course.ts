@@ -25,7 +25,8 @@ export function trusteesSection({ read, genesis }: ElectionRecords): Html {
   const roles = custody.alone.length === 0 ? ROLES : { ...ROLES, member: 'holds the whole key' }
   const rows = trusteeViews(read).map(({ role }, place) => {
     const part = (isMade ? roles[role] : undefined) ?? roleText(read, place)
-    return html`<tr><th scope="row">${foreign(names[place] ?? '')}</th><td>${part}</td><td>${partText(read, place)}</td></tr>`
+    const name = foreign(names[place] ?? '')
+    return html`<tr><th scope="row">${name}</th><td>${part}</td><td>${partText(read, place)}</td></tr>`
   })
   const story = read.record.mixing === undefined ? SUM : MIXED
   return html`<p>${isMade ? story : 'The election has no key: its trustees have not completed it.'}</p>
@@ -37,7 +38,8 @@ export function trusteesSection({ read, genesis }: ElectionRecords): Html {
 
 const SUM = 'Ballots are encrypted. By the rules, the trustees decrypt only the sum of all ballots.'
 const MIXED =
-  'Ballots are encrypted. Rankings and grades cannot be added up, so the trustees shuffle the ballots in secret, and then decrypt each one. The public record does not say whose they are.'
+  'Ballots are encrypted. Rankings and grades cannot be added up, so the trustees shuffle the ballots in secret, ' +
+  'and then decrypt each one. The public record does not say whose they are.'
 
 const ROLES: Readonly<Partial<Record<TrusteeRole, string>>> = {
   mandatory: 'has its own key, and is always needed',

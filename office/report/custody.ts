@@ -6,5 +6,7 @@ import { type Html, html } from './html.ts'
 /** Formats the dangers in bold, then the other sentences. English unless `words` are given. */
 export function custodyHtml(custody: Custody, words?: CustodyWords): Html {
   const { dangers, facts } = custodyLines(custody, words)
-  return html`${dangers.map((line) => html`<p class="panel"><strong>${line}</strong></p>`)}${facts.map((line) => html`<p>${line}</p>`)}`
+  const warnings = dangers.map((line) => html`<p class="panel"><strong>${line}</strong></p>`)
+  const sentences = facts.map((line) => html`<p>${line}</p>`)
+  return html`${warnings}${sentences}`
 }

@@ -8,8 +8,10 @@ import { foreign, type Html, html, listed } from './html.ts'
 
 export function evidenceSection(content: ReportContent): Html {
   const { chain } = content
+  const genesis = chain && ', and the genesis file'
   return html`${fingerprints(content)}<h3>How to verify this report again</h3>
-    <p>A report proves nothing by itself, but anybody can verify it with these steps. Keep it together with the public record, its file of proofs (.proofs) if it has one${chain && ', and the genesis file'}.</p>
+    <p>A report proves nothing by itself, but anybody can verify it with these steps. \
+Keep it together with the public record, its file of proofs (.proofs) if it has one${genesis}.</p>
     <ol>${chain === undefined ? stepsOfFile() : stepsOfNetwork(content, chain.records)}</ol>
     ${chain && html`<h3>Who signed what</h3>${keys(chain.records)}${blocks(chain.records)}${lastCertificate(chain.records)}`}`
 }

@@ -93,7 +93,8 @@ export function questionSection(figures: Figures, isArchiveOnly = false): Html {
   const note = totals
     ? `Shares are of all electronic ballots that count and all paper ballots${several}. People counted the paper ballots; the checks of the electronic votes do not cover them.`
     : hasPaperBallots(figures)
-      ? `Shares are of all who voted electronically${several}. The votes on paper are missing, because the registrars have not agreed on their totals.`
+      ? `Shares are of all who voted electronically${several}. ` +
+        'The votes on paper are missing, because the registrars have not agreed on their totals.'
       : `Shares are of all who voted${isArchiveOnly ? ' electronically' : ''}${several}.`
   const hasShares = sums !== undefined && !questions.every(isNumbers)
   return html`${tables}${hasShares ? html`<p class="note">${note}</p>` : undefined}`

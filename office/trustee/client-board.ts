@@ -3,8 +3,8 @@
  * certified. So peers can delay the trustee but not mislead it. It recounts the tally itself (`recount.ts`, T22).
  *
  * Lists of elections may come from a peer that is behind. So the trustee reads its own elections in every pass, whatever the lists contain, until it is
- * certified that they are over. Of a long list it reads only the end in most passes. Administrators take turns, so the many drafts of one do not hide those
- * of another.
+ * certified that they are over. Of a long list it reads only the end in most passes. Administrators take turns, so the
+ * many drafts of one do not hide those of another.
  */
 import { assert, equalBytes, RecentMap, toHex } from '../../base/index.ts'
 import {

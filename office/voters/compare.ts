@@ -73,7 +73,9 @@ export function comparePeople(
   if (register.some(({ isSecret }) => isSecret))
     throw new OfficeError(
       'register-secret',
-      "the file given as the register has the voters' secret codes, and anybody who has it can vote in their place. The right file is register.csv. If another registrar sent you this one, delete it and tell them",
+      "the file given as the register has the voters' secret codes, " +
+        'and anybody who has it can vote in their place. The right file is register.csv. ' +
+        'If another registrar sent you this one, delete it and tell them',
     )
   const weights = new Map(entries.map(({ credential, weight }) => [toHex(credential), weight]))
   const credentials = register.map((person) => toHex(person.credentialOf()))
@@ -101,7 +103,9 @@ export function comparePeople(
   if (borrowers.length > 0)
     throw new OfficeError(
       'register-unfit',
-      `the register gives these people a number or an address that means another voter of your list: ${quotedNames(borrowers)}. That voter could not be struck off after voting on paper. Do not sign; ask for a corrected register`,
+      'the register gives these people a number or an address that means another voter of your list: ' +
+        `${quotedNames(borrowers)}. That voter could not be struck off after voting on paper. ` +
+        'Do not sign; ask for a corrected register',
     )
   return {
     voters: list.flatMap((voter) => (found.has(voter) ? [{ ...voter, credential: found.get(voter)! }] : [])),
@@ -127,11 +131,16 @@ function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, 
   if (named === roll.size && named === credentials.length) return
   throw new OfficeError(
     'register-unfit',
-    `the register does not belong to this roll: it lacks ${roll.size - named} of the roll's credentials, and ${credentials.length - named} of its lines repeat a credential or have another one. Ask for the register that was made with the roll`,
+    `the register does not belong to this roll: it lacks ${roll.size - named} of the roll's credentials, ` +
+      `and ${credentials.length - named} of its lines repeat a credential or have another one. ` +
+      'Ask for the register that was made with the roll',
   )
 }
 
-/** Returns a function that finds the voter that a line of a register means. Name, number and address must not contradict. */
+/**
+ * Returns a function that finds the voter that a line of a register means. Name, number and address must not
+ * contradict.
+ */
 function finderOf(
   list: readonly Voter[],
   directory: Directory<Voter>,
@@ -177,10 +186,11 @@ export function compareNumbers(
   const odd = [...counts].find(([, difference]) => difference !== 0)
   if (odd === undefined) return
   const [weight, difference] = odd
+  const gap = `${Math.abs(difference)} ${difference > 0 ? 'fewer' : 'more'}`
   throw new OfficeError(
     'roll-differs',
     entries.length !== voters.length
       ? `${file} has ${entries.length} voters and ${path} has ${voters.length}`
-      : `${file} has ${Math.abs(difference)} ${difference > 0 ? 'fewer' : 'more'} voters of weight ${weight} than ${path}`,
+      : `${file} has ${gap} voters of weight ${weight} than ${path}`,
   )
 }

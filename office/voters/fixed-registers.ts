@@ -19,7 +19,10 @@ import type { Pen } from '../offices.ts'
 import { personKey } from './compare.ts'
 import type { Registered } from './register.ts'
 
-/** Returns whether a register can still be fixed: before the opening. A strike does not end that time, because one registrar alone can send it. */
+/**
+ * Returns whether a register can still be fixed: before the opening. A strike does not end that time, because one
+ * registrar alone can send it.
+ */
 export function mayFixRegister({ phase }: ElectionRecord): boolean {
   return phase === 'draft' || phase === 'frozen'
 }
@@ -64,11 +67,14 @@ export async function fixRegisters(
   if (first.size > 0)
     throw new OfficeError(
       'register-differs',
-      'you have already compared this roll with another register, and the first one stays. Give that one. A later register could give one voter the credential of another, so ask its maker why it differs',
+      'you have already compared this roll with another register, and the first one stays. Give that one. ' +
+        'A later register could give one voter the credential of another, so ask its maker why it differs',
     )
   const warn = (reason: string): void =>
     desk.warn(
-      `the register is not noted, because ${reason}. So psephos roll strike cannot check that it gets the same one; keep it where no other registrar can change it.`,
+      `the register is not noted, because ${reason}. ` +
+        'So psephos roll strike cannot check that it gets the same one; ' +
+        'keep it where no other registrar can change it.',
     )
   if (!mayFixRegister(record)) warn('the voting has begun')
   else if (!(await canNote(key))) warn(`${key}.registers cannot be written`)

@@ -96,7 +96,10 @@ function byCredential(credential: Uint8Array, holder: Person | undefined): Paper
   return holder ? { name, credential, registered: labelOf(holder) } : { name, credential, isNameless: true }
 }
 
-/** Returns a function that finds the holder of a credential. The table is made at the first call, because that can be slow. */
+/**
+ * Returns a function that finds the holder of a credential. The table is made at the first call, because that can be
+ * slow.
+ */
 function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Person | undefined {
   let holders: ReadonlyMap<string, Person> | undefined
   return (credential) => {

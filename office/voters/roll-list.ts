@@ -75,7 +75,8 @@ export async function compareWithList(
   const comparedRolls = holders === undefined ? [] : await requireOneGroupEach(holders, groups, desk)
   if (withoutTicket.length > 0)
     desk.warn(
-      `${withoutTicket.length} voters of this weight have no ticket for this exchange: ${quotedNames(withoutTicket)}. Make sure that they are in another group, or did not enrol.`,
+      `${withoutTicket.length} voters of this weight have no ticket for this exchange: ` +
+        `${quotedNames(withoutTicket)}. Make sure that they are in another group, or did not enrol.`,
     )
   if (signer !== undefined && record !== undefined) {
     const fingerprints = registers.map((register) => fingerprintOf(register, signer.pen))

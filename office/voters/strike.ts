@@ -72,7 +72,8 @@ export function requireAllStruck(struck: Struck | undefined): void {
   if (first === undefined) return
   const faults = struck!.leftOut.map(({ name, credential, code }) =>
     code === 'unknown-ticket'
-      ? `"${name}" is not on the roll of this election or of its exchanges; is this the register of an exchange that was held?`
+      ? `"${name}" is not on the roll of this election or of its exchanges; ` +
+        'is this the register of an exchange that was held?'
       : `"${name}" is not on the roll of this election: the credential ${toHex(credential)} is not on the roll`,
   )
   throw new OfficeError(first.code, `${listed(faults)}. You have struck off all other voters of the list`)
@@ -106,7 +107,9 @@ export function strikePaperVoters(
 }
 
 const RANKINGS =
-  'Rankings and grades on paper are not counted in: the result has only the electronic ones. No command counts both together. After the election, print the electronic ones (psephos print), and count them by hand with those on paper.'
+  'Rankings and grades on paper are not counted in: the result has only the electronic ones. ' +
+  'No command counts both together. ' +
+  'After the election, print the electronic ones (psephos print), and count them by hand with those on paper.'
 
 /** Fails if a register is not the one with which this registrar signed the roll. Returns what could not be checked. */
 async function checkRegisters(
@@ -121,13 +124,16 @@ async function checkRegisters(
   const fixed = await fixedRegisters(key, [record, ...exchanges])
   if (fixed.size === 0 || despiteRegister)
     return [
-      'NOT CHECKED: whether this is the register from the time when the roll was signed. Use only a register that you made, or have kept since then. With a newer one, its maker chooses whose ballots are taken out.',
+      'NOT CHECKED: whether this is the register from the time when the roll was signed. ' +
+        'Use only a register that you made, or have kept since then. ' +
+        'With a newer one, its maker chooses whose ballots are taken out.',
     ]
   for (const file of files)
     if (!fixed.has(fingerprintOf(await readRegister(record.draft.uuid, file), registrar)))
       throw new OfficeError(
         'register-differs',
-        `${file} is not the register that you compared when you signed the roll, so no voter was struck off. Give that register. If you know why this one differs, add --despite-register`,
+        `${file} is not the register that you compared when you signed the roll, so no voter was struck off. ` +
+          'Give that register. If you know why this one differs, add --despite-register',
       )
   return []
 }
@@ -140,7 +146,8 @@ function namesText(voters: readonly PaperVoter[]): readonly string[] {
     ...(nameless === 0
       ? []
       : [
-          `NOT CHECKED: whose ballots ${nameless} of them are. The file has only their credentials or telephone codes, and no register names them.`,
+          `NOT CHECKED: whose ballots ${nameless} of them are. ` +
+            'The file has only their credentials or telephone codes, and no register names them.',
         ]),
   ]
 }

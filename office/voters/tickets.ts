@@ -148,7 +148,8 @@ function requireAllGroups(exchanges: readonly Listed[]): void {
     if (held < groups)
       throw new OfficeError(
         'voters-invalid',
-        `the election has exchanges for only ${held} of the ${groups} groups of weight ${weight}, so some voters would get no letter; ask the administrator to draft the election again`,
+        `the election has exchanges for only ${held} of the ${groups} groups of weight ${weight}, ` +
+          'so some voters would get no letter; ask the administrator to draft the election again',
       )
   }
 }

@@ -46,7 +46,9 @@ Dies ist Ihr Zugangscode. Er ist geheim, denn wer ihn hat, kann an Ihrer Stelle 
 
 Mit dem Telefon: Richten Sie die Kamera auf das quadratische Bild, und öffnen Sie die Seite, die das Telefon anbietet. Ihr Zugangscode steht dort schon.
 
-Mit dem Computer: Öffnen Sie {page} in einem Browser, und tippen Sie den Zugangscode ein, der neben dem Bild steht. Groß- und Kleinbuchstaben sind verschieden. Null, großes O, großes I und kleines L kommen nicht vor. Wenn andere das Gerät benutzen, tippen Sie den Code in einem privaten Fenster ein: Ein Link bleibt im Verlauf.
+Mit dem Computer: Öffnen Sie {page} in einem Browser, und tippen Sie den Zugangscode ein, der neben dem Bild steht. \
+Groß- und Kleinbuchstaben sind verschieden. Null, großes O, großes I und kleines L kommen nicht vor. \
+Wenn andere das Gerät benutzen, tippen Sie den Code in einem privaten Fenster ein: Ein Link bleibt im Verlauf.
 
 Beantworten Sie die Fragen, und machen Sie weiter, bis die Seite sagt, dass Sie abgestimmt haben. Bis zum Ende können Sie erneut abstimmen; es zählt Ihr letzter Stimmzettel.
 
@@ -76,7 +78,9 @@ bis: {closes}
 
 Hier: {where}
 Scannen Sie das Bild, oder tippen Sie den Code mit seinen Bindestrichen ein. Groß- und Kleinbuchstaben sind verschieden. Es kommen darin keine Null, kein großes O, kein großes I und kein kleines L vor.
-Ihr Gerät macht dann einen eigenen Zugangscode. Der Absender kann ihn nicht mit Ihrem Namen verbinden, außer die Treuhänder helfen ihm gegen die Regeln. Bewahren Sie den Code auf: Mit ihm stimmen Sie später ab, und diesen Brief brauchen Sie dann nicht mehr.
+Ihr Gerät macht dann einen eigenen Zugangscode. \
+Der Absender kann ihn nicht mit Ihrem Namen verbinden, außer die Treuhänder helfen ihm gegen die Regeln. \
+Bewahren Sie den Code auf: Mit ihm stimmen Sie später ab, und diesen Brief brauchen Sie dann nicht mehr.
 Nach dem Ende des Umtauschs ist der Brief nichts mehr wert. Bis dahin können Sie ihn erneut eintauschen; es zählt das letzte Mal.
 
 # Geben Sie diesen Brief niemandem

@@ -55,7 +55,9 @@ This is your voting code. It is secret, because anybody who has it can vote in y
 
 With a telephone: point its camera at the square picture above, and open the page that the telephone offers. Your voting code is already there.
 
-With a computer: open {page} in a browser, and type the voting code that is printed beside the picture. Capital and small letters differ. The code never has a zero, a capital O, a capital I or a small L. If others use the device, type the code in a private window: a link stays in the browser’s history.
+With a computer: open {page} in a browser, and type the voting code that is printed beside the picture. \
+Capital and small letters differ. The code never has a zero, a capital O, a capital I or a small L. \
+If others use the device, type the code in a private window: a link stays in the browser’s history.
 
 Answer the questions, and go on until the page says that you have voted. You may vote again until the end; your last ballot counts.
 
@@ -85,7 +87,9 @@ until: {closes}
 
 Go here: {where}
 Scan the code, or type it with its hyphens. Capital and small letters differ. The code never has a zero, a capital O, a capital I or a small L.
-Your device then makes a credential of its own, and the office that sent this letter cannot link it to your name, unless the election's trustees help it against the rules. Keep the credential. You vote with it later, and no longer need this letter.
+Your device then makes a credential of its own, and the office that sent this letter cannot link it to your name, \
+unless the election's trustees help it against the rules. \
+Keep the credential. You vote with it later, and no longer need this letter.
 After the end of the exchange, the letter is worth nothing. You may exchange it again until then; the last time counts.
 
 # Keep this letter to yourself

@@ -46,7 +46,10 @@ Este es su código de votación. Es secreto, porque quien lo tenga puede votar e
 
 Con un teléfono: apunte con la cámara a la imagen cuadrada de arriba y abra la página que le ofrece el teléfono. Su código de votación ya está escrito allí.
 
-Con un ordenador: abra {page} en un navegador y escriba el código de votación que está impreso junto a la imagen. Las mayúsculas y las minúsculas son distintas. El código nunca tiene un cero, una O mayúscula, una I mayúscula ni una L minúscula. En un dispositivo compartido, escriba el código en una ventana privada: un enlace queda en el historial.
+Con un ordenador: abra {page} en un navegador y escriba el código de votación que está impreso junto a la imagen. \
+Las mayúsculas y las minúsculas son distintas. \
+El código nunca tiene un cero, una O mayúscula, una I mayúscula ni una L minúscula. \
+En un dispositivo compartido, escriba el código en una ventana privada: un enlace queda en el historial.
 
 Responda a las preguntas y continúe hasta que la página diga que ha votado. Puede votar de nuevo hasta el final; cuenta su última papeleta.
 
@@ -76,7 +79,9 @@ hasta: {closes}
 
 Vaya aquí: {where}
 Escanee la imagen o escriba el código con sus guiones. Las mayúsculas y las minúsculas son distintas. El código nunca tiene un cero, una O mayúscula, una I mayúscula ni una L minúscula.
-Su dispositivo crea entonces su propio código de votación. La oficina no puede relacionarlo con su nombre, salvo que los custodios la ayuden contra las reglas. Guárdelo: con él votará más tarde, y ya no necesitará esta carta.
+Su dispositivo crea entonces su propio código de votación. \
+La oficina no puede relacionarlo con su nombre, salvo que los custodios la ayuden contra las reglas. \
+Guárdelo: con él votará más tarde, y ya no necesitará esta carta.
 Cuando termina el cambio, la carta ya no vale nada. Hasta entonces puede cambiarla de nuevo; cuenta la última vez.
 
 # No dé esta carta a nadie

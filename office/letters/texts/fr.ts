@@ -46,7 +46,10 @@ Voici votre code de vote. Il est secret, car quiconque l’a peut voter à votre
 
 Avec un téléphone : dirigez l’appareil photo vers l’image carrée, et ouvrez la page que le téléphone propose. Votre code de vote y est déjà.
 
-Avec un ordinateur : ouvrez {page} dans un navigateur, et tapez le code de vote imprimé à côté de l’image. Les majuscules et les minuscules sont différentes. Il ne contient ni zéro, ni O majuscule, ni I majuscule, ni L minuscule. Sur un appareil partagé, tapez le code dans une fenêtre privée : un lien reste dans l’historique.
+Avec un ordinateur : ouvrez {page} dans un navigateur, et tapez le code de vote imprimé à côté de l’image. \
+Les majuscules et les minuscules sont différentes. \
+Il ne contient ni zéro, ni O majuscule, ni I majuscule, ni L minuscule. \
+Sur un appareil partagé, tapez le code dans une fenêtre privée : un lien reste dans l’historique.
 
 Répondez aux questions, et continuez jusqu’à ce que la page dise que vous avez voté. Vous pouvez voter à nouveau jusqu’à la fin ; c’est votre dernier bulletin qui compte.
 
@@ -76,7 +79,9 @@ jusqu’au : {closes}
 
 Allez ici : {where}
 Scannez l’image, ou tapez le code avec ses tirets. Les majuscules et les minuscules sont différentes. Il ne contient ni zéro, ni O majuscule, ni I majuscule, ni L minuscule.
-Votre appareil crée alors son propre code de vote. L’expéditeur ne peut pas le relier à votre nom, sauf si les dépositaires l’aident contre les règles. Gardez-le : vous voterez avec lui, et vous n’aurez plus besoin de cette lettre.
+Votre appareil crée alors son propre code de vote. \
+L’expéditeur ne peut pas le relier à votre nom, sauf si les dépositaires l’aident contre les règles. \
+Gardez-le : vous voterez avec lui, et vous n’aurez plus besoin de cette lettre.
 Après la fin de l’échange, la lettre ne vaut plus rien. Jusque-là, vous pouvez l’échanger à nouveau ; c’est la dernière fois qui compte.
 
 # Ne donnez cette lettre à personne

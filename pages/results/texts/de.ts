@@ -148,7 +148,8 @@ export const TEXTS: Texts = {
   keyStory:
     'Die Stimmzettel sind verschlüsselt. Nach den Regeln entschlüsseln die Treuhänder nur die Summe aller Stimmzettel.',
   keyStoryMixed:
-    'Die Stimmzettel sind verschlüsselt. Die Treuhänder mischen die Stimmzettel, bevor sie sie entschlüsseln. Dann kann jeder die Rangfolgen und Noten sehen, ohne Namen.',
+    'Die Stimmzettel sind verschlüsselt. Die Treuhänder mischen die Stimmzettel, bevor sie sie entschlüsseln. ' +
+    'Dann kann jeder die Rangfolgen und Noten sehen, ohne Namen.',
   trustee: 'Treuhänder',
   part: 'Teil',
   parts: {
@@ -180,7 +181,8 @@ export const TEXTS: Texts = {
     here: 'Hier nachzählen',
     soFar: 'Die bisherigen Stimmzettel prüfen',
     story:
-      'Ihr Gerät kann alle elektronischen Stimmzettel noch einmal zählen und jeden Beweis prüfen. Dafür wird kein Stimmzettel entschlüsselt.',
+      'Ihr Gerät kann alle elektronischen Stimmzettel noch einmal zählen und jeden Beweis prüfen. ' +
+      'Dafür wird kein Stimmzettel entschlüsselt.',
     size: (ballots, _count, size) =>
       `Anzahl der Stimmzettel im Protokoll: ${ballots}. Ihr Gerät lädt etwa ${size} von den Servern.`,
     fileHeading: 'Eine Datei nachzählen',
@@ -208,7 +210,10 @@ export const TEXTS: Texts = {
     sound: 'Die Datei ist in Ordnung, und ihr Ergebnis folgt aus ihren Stimmzetteln.',
     soundUnproven: 'Die Datei hat jede Prüfung bestanden, aber ihr Ergebnis ist nicht vollständig bewiesen.',
     unproven:
-      'Es fehlen Beweise dafür, dass die Treuhänder richtig entschlüsselt haben. Ohne sie könnte ein einzelner Treuhänder Rangfolgen oder Noten verändert haben, aber keine Summe von Stimmen. Die Beweise stehen in einer Datei, die auf .proofs endet. Ältere Abstimmungen haben diese Datei nicht.',
+      'Es fehlen Beweise dafür, dass die Treuhänder richtig entschlüsselt haben. ' +
+      'Ohne sie könnte ein einzelner Treuhänder Rangfolgen oder Noten verändert haben, ' +
+      'aber keine Summe von Stimmen. Die Beweise stehen in einer Datei, die auf .proofs endet. ' +
+      'Ältere Abstimmungen haben diese Datei nicht.',
     irregular: (count) => `Rangfolgen oder Noten, die kein ehrliches Gerät geschrieben hätte: ${count}.`,
     soundSoFar: 'Die Datei ist in Ordnung. Sie hat noch kein Ergebnis.',
     alone:
@@ -256,11 +261,15 @@ export const TEXTS: Texts = {
       A13: 'Kein Stimmzettel wurde zweimal eingetragen.',
       A14: 'Jeder Stimmzettel ist von seinem Wähler unterschrieben und beweist, dass er eine erlaubte Auswahl enthält.',
       A15: 'Die verschlüsselte Summe ist die der Stimmzettel, die zählen, also des letzten jedes Wählers, und keiner anderen.',
-      A16: 'Jeder Treuhänder, der seinen Teil dieser Summe entschlüsselt hat, tat das nur einmal, und die vorliegenden Beweise sind gültig.',
+      A16:
+        'Jeder Treuhänder, der seinen Teil dieser Summe entschlüsselt hat, ' +
+        'tat das nur einmal, und die vorliegenden Beweise sind gültig.',
       A17: 'Beim Entschlüsseln haben so viele Treuhänder mitgewirkt, wie die Abstimmung verlangt.',
       A18: 'Das Ergebnis ist das, was die entschlüsselte Summe sagt.',
       A19: 'Jeder Treuhänder, der die Stimmzettel gemischt hat, hat dieselben Stimmen weitergegeben, nur in anderer Reihenfolge.',
-      A20: 'Die Stimmzettel wurden vor dem Entschlüsseln in eine geheime Reihenfolge gebracht, sodass das öffentliche Protokoll nicht sagt, von wem sie sind.',
+      A20:
+        'Die Stimmzettel wurden vor dem Entschlüsseln in eine geheime Reihenfolge gebracht, ' +
+        'sodass das öffentliche Protokoll nicht sagt, von wem sie sind.',
     },
 
     save: 'Das Protokoll als Datei speichern',

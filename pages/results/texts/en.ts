@@ -113,8 +113,8 @@ export const TEXTS = {
 
   key: 'Who holds the key',
   keyStory: 'Ballots are encrypted. By the rules, the trustees decrypt only the sum of all ballots.',
-  keyStoryMixed:
-    'Ballots are encrypted. The trustees shuffle the ballots before they decrypt them. Then everybody can see the rankings and grades, without names.',
+  keyStoryMixed: ('Ballots are encrypted. The trustees shuffle the ballots before they decrypt them. ' +
+    'Then everybody can see the rankings and grades, without names.') as string,
   trustee: 'Trustee',
   part: 'Part',
   parts: {
@@ -175,8 +175,9 @@ export const TEXTS = {
     agreesSoFar: 'All ballots so far are in order. There is no result yet.',
     sound: 'The file is in order, and its result follows from its ballots.',
     soundUnproven: 'The file passed every check, but its result is not fully proven.',
-    unproven:
-      'Some proofs that the trustees decrypted correctly are missing. Without them, one trustee could have changed rankings or grades, but not a sum of votes. The proofs are in a file that ends in .proofs. Older elections do not have this file.',
+    unproven: ('Some proofs that the trustees decrypted correctly are missing. ' +
+      'Without them, one trustee could have changed rankings or grades, but not a sum of votes. ' +
+      'The proofs are in a file that ends in .proofs. Older elections do not have this file.') as string,
     irregular: (count: string) => `Rankings or grades that no honest device would have written: ${count}.`,
     soundSoFar: 'The file is in order. It has no result yet.',
     alone:

@@ -151,7 +151,8 @@ export const TEXTS: Texts = {
   keyStory:
     'Las papeletas están cifradas. Según las reglas, los custodios solo descifran la suma de todas las papeletas.',
   keyStoryMixed:
-    'Las papeletas están cifradas. Los custodios mezclan las papeletas antes de descifrarlas. Después todos pueden ver los órdenes y las calificaciones, sin nombres.',
+    'Las papeletas están cifradas. Los custodios mezclan las papeletas antes de descifrarlas. ' +
+    'Después todos pueden ver los órdenes y las calificaciones, sin nombres.',
   trustee: 'Custodio',
   part: 'Parte',
   parts: {
@@ -183,7 +184,8 @@ export const TEXTS: Texts = {
     here: 'Hacer el recuento aquí',
     soFar: 'Comprobar las papeletas recibidas hasta ahora',
     story:
-      'Su dispositivo puede contar de nuevo todas las papeletas electrónicas y comprobar cada prueba. Para esto no se descifra ninguna papeleta.',
+      'Su dispositivo puede contar de nuevo todas las papeletas electrónicas y comprobar cada prueba. ' +
+      'Para esto no se descifra ninguna papeleta.',
     size: (ballots, _count, size) =>
       `Número de papeletas en el registro: ${ballots}. Su dispositivo carga unos ${size} de los servidores.`,
     fileHeading: 'Recuento de un archivo',
@@ -211,7 +213,9 @@ export const TEXTS: Texts = {
     soundUnproven:
       'El archivo ha superado todas las comprobaciones, pero su resultado no está demostrado del todo.',
     unproven:
-      'Faltan pruebas de que los custodios descifraron correctamente. Sin ellas, un solo custodio podría haber cambiado órdenes de preferencia o calificaciones, pero no una suma de votos. Las pruebas están en un archivo que termina en .proofs. Las votaciones más antiguas no tienen este archivo.',
+      'Faltan pruebas de que los custodios descifraron correctamente. Sin ellas, ' +
+      'un solo custodio podría haber cambiado órdenes de preferencia o calificaciones, pero no una suma de votos. ' +
+      'Las pruebas están en un archivo que termina en .proofs. Las votaciones más antiguas no tienen este archivo.',
     irregular: (count) =>
       `Órdenes de preferencia o calificaciones que ningún dispositivo honrado habría escrito: ${count}.`,
     soundSoFar: 'El archivo está en orden. Todavía no tiene resultado.',
@@ -258,11 +262,15 @@ export const TEXTS: Texts = {
       A13: 'Ninguna papeleta se ha registrado dos veces.',
       A14: 'Cada papeleta está firmada por su votante y demuestra que contiene una elección permitida.',
       A15: 'La suma cifrada es la de las papeletas que cuentan, la última de cada votante, y de ninguna otra.',
-      A16: 'Cada custodio que descifró su parte de esa suma lo hizo una sola vez, y las pruebas disponibles son válidas.',
+      A16:
+        'Cada custodio que descifró su parte de esa suma lo hizo una sola vez, ' +
+        'y las pruebas disponibles son válidas.',
       A17: 'Han participado en el descifrado tantos custodios como exige la votación.',
       A18: 'El resultado es lo que dice la suma descifrada.',
       A19: 'Cada custodio que mezcló las papeletas devolvió los mismos votos en otro orden.',
-      A20: 'Las papeletas se pusieron en un orden secreto antes de descifrarlas, de modo que el registro público no dice de quién son.',
+      A20:
+        'Las papeletas se pusieron en un orden secreto antes de descifrarlas, ' +
+        'de modo que el registro público no dice de quién son.',
     },
 
     save: 'Guardar el registro en un archivo',

@@ -149,9 +149,11 @@ export const TEXTS: Texts = {
 
   key: 'Qui détient la clé',
   keyStory:
-    'Les bulletins sont chiffrés. Selon les règles, les dépositaires ne déchiffrent que la somme de tous les bulletins.',
+    'Les bulletins sont chiffrés. ' +
+    'Selon les règles, les dépositaires ne déchiffrent que la somme de tous les bulletins.',
   keyStoryMixed:
-    'Les bulletins sont chiffrés. Les dépositaires mélangent les bulletins avant de les déchiffrer. Chacun peut alors voir les classements et les mentions, sans les noms.',
+    'Les bulletins sont chiffrés. Les dépositaires mélangent les bulletins avant de les déchiffrer. ' +
+    'Chacun peut alors voir les classements et les mentions, sans les noms.',
   trustee: 'Dépositaire',
   part: 'Part',
   parts: {
@@ -183,7 +185,8 @@ export const TEXTS: Texts = {
     here: 'Recompter ici',
     soFar: 'Vérifier les bulletins reçus jusqu’ici',
     story:
-      'Votre appareil peut compter à nouveau tous les bulletins électroniques et vérifier chaque preuve. Aucun bulletin n’est déchiffré pour cela.',
+      'Votre appareil peut compter à nouveau tous les bulletins électroniques et vérifier chaque preuve. ' +
+      'Aucun bulletin n’est déchiffré pour cela.',
     size: (ballots, _count, size) =>
       `Nombre de bulletins dans le registre : ${ballots}. Votre appareil charge environ ${size} depuis les serveurs.`,
     fileHeading: 'Recompter un fichier',
@@ -212,7 +215,9 @@ export const TEXTS: Texts = {
     soundUnproven:
       'Le fichier a passé toutes les vérifications, mais son résultat n’est pas entièrement prouvé.',
     unproven:
-      'Il manque des preuves que les dépositaires ont déchiffré correctement. Sans elles, un seul dépositaire aurait pu modifier des classements ou des mentions, mais pas une somme de voix. Les preuves sont dans un fichier qui se termine par .proofs. Les votes plus anciens n’ont pas ce fichier.',
+      'Il manque des preuves que les dépositaires ont déchiffré correctement. Sans elles, ' +
+      'un seul dépositaire aurait pu modifier des classements ou des mentions, mais pas une somme de voix. ' +
+      'Les preuves sont dans un fichier qui se termine par .proofs. Les votes plus anciens n’ont pas ce fichier.',
     irregular: (count) => `Classements ou mentions qu’aucun appareil honnête n’aurait écrits : ${count}.`,
     soundSoFar: 'Le fichier est en ordre. Il n’a pas encore de résultat.',
     alone:
@@ -259,11 +264,15 @@ export const TEXTS: Texts = {
       A13: 'Aucun bulletin n’a été inscrit deux fois.',
       A14: 'Chaque bulletin est signé par son électeur et prouve qu’il contient un choix permis.',
       A15: 'La somme chiffrée est celle des bulletins qui comptent, le dernier de chaque électeur, et d’aucun autre.',
-      A16: 'Chaque dépositaire qui a déchiffré sa part de cette somme l’a fait une seule fois, et les preuves fournies sont valides.',
+      A16:
+        'Chaque dépositaire qui a déchiffré sa part de cette somme l’a fait une seule fois, ' +
+        'et les preuves fournies sont valides.',
       A17: 'Autant de dépositaires ont participé au déchiffrement que le vote l’exige.',
       A18: 'Le résultat est ce que dit la somme déchiffrée.',
       A19: 'Chaque dépositaire qui a mélangé les bulletins a rendu les mêmes votes, dans un autre ordre.',
-      A20: 'Les bulletins ont été mis dans un ordre secret avant d’être déchiffrés : le registre public ne dit pas de qui ils sont.',
+      A20:
+        'Les bulletins ont été mis dans un ordre secret avant d’être déchiffrés : ' +
+        'le registre public ne dit pas de qui ils sont.',
     },
 
     save: 'Enregistrer le registre dans un fichier',

@@ -39,7 +39,9 @@ export interface Key {
   readonly isSpent?: boolean | undefined
   /** Whether the page has no answers of the desks to the entry that it sent. */
   readonly isUnanswered?: boolean | undefined
-  /** Keys of this device that some desks have stored, but not enough; the newest first. One of them may get on the roll. */
+  /**
+   * Keys of this device that some desks have stored, but not enough; the newest first. One of them may get on the roll.
+   */
   readonly unconfirmed?: readonly Pick<Key, 'code' | 'nonce' | 'entry' | 'receipts'>[] | undefined
   /** Whom to ask for help with the log-in. */
   readonly contact?: string | undefined

@@ -243,7 +243,9 @@ interface Reason {
   readonly message: string
 }
 
-/** What the voter must know of a hand-in that has failed. Against a receipt, only a reason of most desks is believed. */
+/**
+ * What the voter must know of a hand-in that has failed. Against a receipt, only a reason of most desks is believed.
+ */
 function gravest({ receipts, refusals, needed }: HandedIn): Reason {
   for (const code of GRAVEST_FIRST) {
     const found = refusals.filter((one) => one.code === code)

@@ -162,7 +162,8 @@ export const TEXTS: Texts = {
   doneHelp: 'Ihr Stimmzettel ist angekommen und zählt.',
   receipt: 'Ihre Quittung',
   receiptWhy:
-    'Mit der Quittung können Sie jederzeit prüfen, ob Ihr Stimmzettel noch zählt. Sie zeigt nicht, was Sie gewählt haben. Ihre Stimme zählt auch ohne sie.',
+    'Mit der Quittung können Sie jederzeit prüfen, ob Ihr Stimmzettel noch zählt. ' +
+    'Sie zeigt nicht, was Sie gewählt haben. Ihre Stimme zählt auch ohne sie.',
   saveReceipt: 'Quittung speichern',
   print: 'Drucken',
   receiptFile: 'Quittung',
@@ -173,13 +174,17 @@ export const TEXTS: Texts = {
   changeUntil: (time) =>
     `Sie können Ihre Stimme ändern bis ${time}. Dazu brauchen Sie wieder Ihren Zugangscode.`,
   againIsSeen:
-    'Wer Ihren Zugangscode oder Ihre Quittung gesehen hat, kann herausfinden, ob Sie noch einmal abstimmen, hier oder auf Papier. Was Sie wählen, zeigt das nicht.',
+    'Wer Ihren Zugangscode oder Ihre Quittung gesehen hat, kann herausfinden, ' +
+    'ob Sie noch einmal abstimmen, hier oder auf Papier. Was Sie wählen, zeigt das nicht.',
   resultAfter: 'Das Ergebnis kommt nach dem Ende der Abstimmung, auf dieser Seite.',
   shared: 'Benutzen auch andere dieses Gerät?',
   sharedHelp:
     'Dieser Browser bewahrt die Quittung auf, damit Sie zu ihr zurückkommen können. Sie zeigt, dass hier jemand abgestimmt hat, aber nicht wie.',
   linkStays:
-    'Ein Link mit Ihrem Zugangscode bleibt im Verlauf des Browsers, und wer ihn öffnet, kann an Ihrer Stelle abstimmen. Wenn auch andere dieses Gerät benutzen, löschen Sie nach der Stimmabgabe den Verlauf. Tippen Sie den Code nächstes Mal in einem privaten Fenster ein.',
+    'Ein Link mit Ihrem Zugangscode bleibt im Verlauf des Browsers, ' +
+    'und wer ihn öffnet, kann an Ihrer Stelle abstimmen. ' +
+    'Wenn auch andere dieses Gerät benutzen, löschen Sie nach der Stimmabgabe den Verlauf. ' +
+    'Tippen Sie den Code nächstes Mal in einem privaten Fenster ein.',
   remove: 'Quittung von diesem Gerät löschen',
   removed: 'Die Quittung wurde von diesem Gerät gelöscht.',
 

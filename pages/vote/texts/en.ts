@@ -164,8 +164,8 @@ export const TEXTS = {
   done: 'You have voted',
   doneHelp: 'Your ballot has arrived, and it counts.',
   receipt: 'Your receipt',
-  receiptWhy:
-    'With the receipt you can check at any time that your ballot still counts. It does not show what you chose. Your vote counts without it, too.',
+  receiptWhy: ('With the receipt you can check at any time that your ballot still counts. ' +
+    'It does not show what you chose. Your vote counts without it, too.') as string,
   saveReceipt: 'Save the receipt',
   print: 'Print',
   receiptFile: 'receipt',
@@ -175,13 +175,16 @@ export const TEXTS = {
   later: 'What happens next',
   changeUntil: (time: string) => `You can change your vote until ${time}. You need your voting code again.`,
   againIsSeen:
-    'Anybody who has seen your voting code or your receipt can find out whether you vote again, here or on paper. This does not show them what you choose.',
+    ('Anybody who has seen your voting code or your receipt can find out whether you vote again, here or on paper. ' +
+      'This does not show them what you choose.') as string,
   resultAfter: 'The result comes after the end of the vote, on this page.',
   shared: 'Do others use this device?',
   sharedHelp:
     'This browser keeps the receipt, so that you can come back to it. It shows that somebody has voted here, but not what they chose.',
   linkStays:
-    'A link with your voting code stays in the browser’s history, and anybody who opens it can vote in your place. If others use this device, delete the history after you have voted. Next time, type the code in a private window.',
+    ('A link with your voting code stays in the browser’s history, and anybody who opens it can vote in your place. ' +
+      'If others use this device, delete the history after you have voted. ' +
+      'Next time, type the code in a private window.') as string,
   remove: 'Remove the receipt from this device',
   removed: 'The receipt was removed from this device.',
 

@@ -155,7 +155,8 @@ export const TEXTS: Texts = {
   doneHelp: 'Su papeleta ha llegado, y cuenta.',
   receipt: 'Su recibo',
   receiptWhy:
-    'Con el recibo puede comprobar en cualquier momento que su papeleta sigue contando. No muestra lo que ha elegido. Su voto cuenta también sin él.',
+    'Con el recibo puede comprobar en cualquier momento que su papeleta sigue contando. ' +
+    'No muestra lo que ha elegido. Su voto cuenta también sin él.',
   saveReceipt: 'Guardar el recibo',
   print: 'Imprimir',
   receiptFile: 'recibo',
@@ -166,13 +167,17 @@ export const TEXTS: Texts = {
   changeUntil: (time) =>
     `Puede cambiar su voto hasta el ${time}. Para eso necesita de nuevo su código de votación.`,
   againIsSeen:
-    'Quien haya visto su código de votación o su recibo puede averiguar si vota de nuevo, aquí o en papel. Eso no le muestra lo que usted elige.',
+    'Quien haya visto su código de votación o su recibo puede averiguar si vota de nuevo, aquí o en papel. ' +
+    'Eso no le muestra lo que usted elige.',
   resultAfter: 'El resultado llega después del final de la votación, en esta página.',
   shared: '¿Usan otras personas este dispositivo?',
   sharedHelp:
     'Este navegador conserva el recibo para que pueda volver a él. Muestra que alguien ha votado aquí, pero no lo que ha elegido.',
   linkStays:
-    'Un enlace con su código de votación queda en el historial del navegador, y quien lo abra puede votar en su lugar. Si otras personas usan este dispositivo, borre el historial después de votar. La próxima vez, escriba el código en una ventana privada.',
+    'Un enlace con su código de votación queda en el historial del navegador, ' +
+    'y quien lo abra puede votar en su lugar. ' +
+    'Si otras personas usan este dispositivo, borre el historial después de votar. ' +
+    'La próxima vez, escriba el código en una ventana privada.',
   remove: 'Quitar el recibo de este dispositivo',
   removed: 'El recibo se ha quitado de este dispositivo.',
 

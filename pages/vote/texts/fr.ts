@@ -164,7 +164,8 @@ export const TEXTS: Texts = {
   doneHelp: 'Votre bulletin est arrivé, et il compte.',
   receipt: 'Votre reçu',
   receiptWhy:
-    'Avec le reçu, vous pouvez vérifier à tout moment que votre bulletin compte encore. Il ne montre pas ce que vous avez choisi. Votre vote compte aussi sans lui.',
+    'Avec le reçu, vous pouvez vérifier à tout moment que votre bulletin compte encore. ' +
+    'Il ne montre pas ce que vous avez choisi. Votre vote compte aussi sans lui.',
   saveReceipt: 'Enregistrer le reçu',
   print: 'Imprimer',
   receiptFile: 'reçu',
@@ -175,13 +176,17 @@ export const TEXTS: Texts = {
   changeUntil: (time) =>
     `Vous pouvez changer votre vote jusqu’au ${time}. Il vous faudra à nouveau votre code de vote.`,
   againIsSeen:
-    'Toute personne qui a vu votre code de vote ou votre reçu peut savoir si vous votez de nouveau, ici ou sur papier. Cela ne lui montre pas ce que vous choisissez.',
+    'Toute personne qui a vu votre code de vote ou votre reçu peut savoir si vous votez de nouveau, ' +
+    'ici ou sur papier. Cela ne lui montre pas ce que vous choisissez.',
   resultAfter: 'Le résultat viendra après la fin du vote, sur cette page.',
   shared: 'D’autres personnes utilisent-elles cet appareil ?',
   sharedHelp:
     'Ce navigateur garde le reçu, pour que vous puissiez y revenir. Il montre que quelqu’un a voté ici, mais pas ce que cette personne a choisi.',
   linkStays:
-    'Un lien avec votre code de vote reste dans l’historique du navigateur, et toute personne qui l’ouvre peut voter à votre place. Si d’autres utilisent cet appareil, effacez l’historique après avoir voté. La prochaine fois, tapez le code dans une fenêtre privée.',
+    'Un lien avec votre code de vote reste dans l’historique du navigateur, ' +
+    'et toute personne qui l’ouvre peut voter à votre place. ' +
+    'Si d’autres utilisent cet appareil, effacez l’historique après avoir voté. ' +
+    'La prochaine fois, tapez le code dans une fenêtre privée.',
   remove: 'Supprimer le reçu de cet appareil',
   removed: 'Le reçu a été supprimé de cet appareil.',
 

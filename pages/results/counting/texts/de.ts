@@ -80,7 +80,9 @@ export const TEXTS: CountTexts = {
   over: (number) => `über ${number}`,
 
   onPaper:
-    'Aus diesen Stimmzetteln allein ergibt sich kein Gewinner. Es wurde auch auf Papier abgestimmt, und diese Rangfolgen und Noten müssen zusammen mit den elektronischen ausgezählt werden.',
+    'Aus diesen Stimmzetteln allein ergibt sich kein Gewinner. Es wurde auch auf Papier abgestimmt, ' +
+    'und diese Rangfolgen und Noten müssen zusammen mit den elektronischen ausgezählt werden.',
   paperUnknown:
-    'Diese Auszählung enthält nur die elektronischen Stimmzettel. Wenn auch auf Papier abgestimmt wurde, entscheidet sie nicht, wer gewinnt.',
+    'Diese Auszählung enthält nur die elektronischen Stimmzettel. ' +
+    'Wenn auch auf Papier abgestimmt wurde, entscheidet sie nicht, wer gewinnt.',
 }

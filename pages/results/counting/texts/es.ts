@@ -77,7 +77,8 @@ export const TEXTS: CountTexts = {
   over: (number) => `más de ${number}`,
 
   onPaper:
-    'Estas papeletas por sí solas no dan ningún ganador. También se votó en papel, y esos órdenes y calificaciones deben contarse junto con los electrónicos.',
+    'Estas papeletas por sí solas no dan ningún ganador. ' +
+    'También se votó en papel, y esos órdenes y calificaciones deben contarse junto con los electrónicos.',
   paperUnknown:
     'Este recuento solo tiene las papeletas electrónicas. Si también se votó en papel, no decide quién gana.',
 }

@@ -79,7 +79,9 @@ export const TEXTS: CountTexts = {
   over: (number) => `plus de ${number}`,
 
   onPaper:
-    'Ces bulletins seuls ne désignent aucun gagnant. Des personnes ont aussi voté sur papier, et leurs classements et mentions doivent être comptés avec les bulletins électroniques.',
+    'Ces bulletins seuls ne désignent aucun gagnant. Des personnes ont aussi voté sur papier, ' +
+    'et leurs classements et mentions doivent être comptés avec les bulletins électroniques.',
   paperUnknown:
-    'Ce décompte ne comprend que les bulletins électroniques. Si des personnes ont aussi voté sur papier, il ne décide pas qui gagne.',
+    'Ce décompte ne comprend que les bulletins électroniques. ' +
+    'Si des personnes ont aussi voté sur papier, il ne décide pas qui gagne.',
 }

@@ -67,7 +67,10 @@ export const TEXTS: Texts = {
     'receipt-invalid':
       'Ein Server für die Eintragung hat geantwortet, aber seine Quittung ist falsch. Verlassen Sie sich nicht darauf: Melden Sie sich noch einmal an, und wenn es wieder geschieht, rufen Sie die zuständige Stelle an.',
     unconfirmed:
-      'Nicht genug Stellen haben Ihre Eintragung bestätigt, deshalb zählt sie vielleicht nicht. Melden Sie sich auf der ersten Seite noch einmal an. Wenn es wieder geschieht, versuchen Sie es später, oder rufen Sie die zuständige Stelle an. Löschen Sie die Daten dieses Browsers nicht: Wenn die Eintragung doch zählt, können Sie hier abstimmen.',
+      'Nicht genug Stellen haben Ihre Eintragung bestätigt, deshalb zählt sie vielleicht nicht. ' +
+      'Melden Sie sich auf der ersten Seite noch einmal an. ' +
+      'Wenn es wieder geschieht, versuchen Sie es später, oder rufen Sie die zuständige Stelle an. ' +
+      'Löschen Sie die Daten dieses Browsers nicht: Wenn die Eintragung doch zählt, können Sie hier abstimmen.',
     lost: 'Dieser Browser hat den Schlüssel nicht mehr, für den Sie sich angemeldet haben. Melden Sie sich noch einmal an, im selben Browser und nicht in einem privaten Fenster.',
   },
   tryAgain: 'Erneut versuchen',
@@ -78,9 +81,12 @@ export const TEXTS: Texts = {
     `Wenn Sie das waren, können Sie abstimmen ab ${time}, auf diesem Gerät und ohne Anmeldung.`,
   notYou: 'Wenn Sie das nicht waren',
   notYouHelp:
-    'Sie müssen sich selbst eintragen. Benutzen Sie ein anderes Gerät, oder bitten Sie die andere Person, zuerst ihren Schlüssel zu speichern oder zu drucken. Löschen Sie dann den Schlüssel, und tragen Sie sich hier ein.',
+    'Sie müssen sich selbst eintragen. Benutzen Sie ein anderes Gerät, ' +
+    'oder bitten Sie die andere Person, zuerst ihren Schlüssel zu speichern oder zu drucken. ' +
+    'Löschen Sie dann den Schlüssel, und tragen Sie sich hier ein.',
   onlyCopy:
-    'Vielleicht gibt es den Schlüssel nur hier. Wenn Sie ihn löschen, kann die andere Person hier nur abstimmen, wenn sie sich rechtzeitig neu einträgt.',
+    'Vielleicht gibt es den Schlüssel nur hier. ' +
+    'Wenn Sie ihn löschen, kann die andere Person hier nur abstimmen, wenn sie sich rechtzeitig neu einträgt.',
   deviceKey: 'Der Schlüssel auf diesem Gerät',
   lookLater:
     'Öffnen Sie diese Seite kurz vorher noch einmal. Sie sagt Ihnen, ob Sie im Wählerverzeichnis stehen.',
@@ -111,7 +117,9 @@ export const TEXTS: Texts = {
   letterFrom: (time) => `Sie können Ihren Brief eintauschen ab ${time}.`,
   letterUntil: (time) => `Tauschen Sie Ihren Brief ein bis ${time}.`,
   letterWhy:
-    'Für Ihren Brief bekommen Sie einen Schlüssel, und mit dem stimmen Sie ab, wenn die Abstimmung beginnt. Dieses Gerät erzeugt den Schlüssel, deshalb kann ihn der Absender des Briefs nicht mit Ihrem Namen verbinden, außer die Treuhänder helfen ihm gegen die Regeln.',
+    'Für Ihren Brief bekommen Sie einen Schlüssel, und mit dem stimmen Sie ab, wenn die Abstimmung beginnt. ' +
+    'Dieses Gerät erzeugt den Schlüssel, deshalb kann ihn der Absender des Briefs nicht mit Ihrem Namen verbinden, ' +
+    'außer die Treuhänder helfen ihm gegen die Regeln.',
   exchange: 'Brief eintauschen',
   exchanging: 'Ihr Brief wird eingetauscht',
   exchangingHelp: 'Das kann eine Minute dauern. Schließen Sie diese Seite noch nicht.',

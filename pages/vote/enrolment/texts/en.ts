@@ -28,7 +28,9 @@ const REFUSALS: Readonly<Record<DeskFailure['code'] | 'lost' | 'unconfirmed', st
   'receipt-invalid':
     'An enrolment desk answered, but its receipt is false. Do not rely on it: log in again, and if it happens again, call the office.',
   unconfirmed:
-    'Not enough enrolment desks have confirmed your entry, so it may not count. Log in again from the first page. If it happens again, try later or call the office. Keep this browser’s data: if the entry does count, you can vote here.',
+    'Not enough enrolment desks have confirmed your entry, so it may not count. ' +
+    'Log in again from the first page. If it happens again, try later or call the office. ' +
+    'Keep this browser’s data: if the entry does count, you can vote here.',
   lost: 'This browser no longer has the key for which you logged in. Log in again, in the same browser and not in a private window.',
 }
 
@@ -79,9 +81,10 @@ export const TEXTS = {
   ifYou: (time: string) => `If it was you, you can vote from ${time}, on this device and without a log-in.`,
   notYou: 'If it was not you',
   notYouHelp:
-    'You must enrol yourself. Use another device, or ask the other person to save or print their key first. Then remove the key and enrol here.',
-  onlyCopy:
-    'This may be the only copy of the key. If you remove it, the other person cannot vote here unless they enrol again in time.',
+    ('You must enrol yourself. Use another device, or ask the other person to save or print their key first. ' +
+      'Then remove the key and enrol here.') as string,
+  onlyCopy: ('This may be the only copy of the key. ' +
+    'If you remove it, the other person cannot vote here unless they enrol again in time.') as string,
   deviceKey: 'The key on this device',
   lookLater: 'Open this page again shortly before. It tells you whether you are on the roll.',
 
@@ -111,7 +114,9 @@ export const TEXTS = {
   letterFrom: (time: string) => `You can exchange your letter from ${time}.`,
   letterUntil: (time: string) => `Exchange your letter until ${time}.`,
   letterWhy:
-    'You get a key for your letter, and vote with the key when the vote begins. This device makes the key, so the office that sent the letter cannot link it to your name, unless the trustees help it against the rules.',
+    ('You get a key for your letter, and vote with the key when the vote begins. This device makes the key, ' +
+      'so the office that sent the letter cannot link it to your name, ' +
+      'unless the trustees help it against the rules.') as string,
   exchange: 'Exchange my letter',
   exchanging: 'Your letter is being exchanged',
   exchangingHelp: 'This can take a minute. Do not close this page yet.',

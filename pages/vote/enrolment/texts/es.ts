@@ -65,7 +65,10 @@ export const TEXTS: Texts = {
     'receipt-invalid':
       'Un servidor de inscripción ha respondido, pero su recibo es falso. No se fíe de él: inicie sesión de nuevo y, si vuelve a ocurrir, llame a la oficina.',
     unconfirmed:
-      'No hay suficientes confirmaciones de su inscripción, así que puede que no cuente. Inicie sesión de nuevo desde la primera página. Si vuelve a ocurrir, inténtelo más tarde o llame a la oficina. No borre los datos de este navegador: si la inscripción cuenta, podrá votar aquí.',
+      'No hay suficientes confirmaciones de su inscripción, así que puede que no cuente. ' +
+      'Inicie sesión de nuevo desde la primera página. ' +
+      'Si vuelve a ocurrir, inténtelo más tarde o llame a la oficina. ' +
+      'No borre los datos de este navegador: si la inscripción cuenta, podrá votar aquí.',
     lost: 'Este navegador ya no tiene la clave para la que inició sesión. Inicie sesión de nuevo, en el mismo navegador y no en una ventana privada.',
   },
   tryAgain: 'Intentar de nuevo',
@@ -76,9 +79,12 @@ export const TEXTS: Texts = {
     `Si fue usted, podrá votar a partir del ${time}, en este dispositivo y sin iniciar sesión.`,
   notYou: 'Si no fue usted',
   notYouHelp:
-    'Debe hacer su propia inscripción. Use otro dispositivo, o pida antes a la otra persona que guarde o imprima su clave. Después quite la clave e inscríbase aquí.',
+    'Debe hacer su propia inscripción. ' +
+    'Use otro dispositivo, o pida antes a la otra persona que guarde o imprima su clave. ' +
+    'Después quite la clave e inscríbase aquí.',
   onlyCopy:
-    'Puede que esta sea la única copia de la clave. Si la quita, la otra persona solo podrá votar aquí si vuelve a inscribirse a tiempo.',
+    'Puede que esta sea la única copia de la clave. ' +
+    'Si la quita, la otra persona solo podrá votar aquí si vuelve a inscribirse a tiempo.',
   deviceKey: 'La clave de este dispositivo',
   lookLater: 'Abra de nuevo esta página poco antes. Le dirá si está en la lista de votantes.',
 
@@ -107,7 +113,9 @@ export const TEXTS: Texts = {
   letterFrom: (time) => `Puede cambiar su carta a partir del ${time}.`,
   letterUntil: (time) => `Cambie su carta hasta el ${time}.`,
   letterWhy:
-    'Por su carta recibe una clave, y con ella vota cuando empiece la votación. Este dispositivo crea la clave, así que la oficina que envió la carta no puede relacionarla con su nombre, salvo que los custodios la ayuden contra las reglas.',
+    'Por su carta recibe una clave, y con ella vota cuando empiece la votación. ' +
+    'Este dispositivo crea la clave, así que la oficina que envió la carta no puede relacionarla con su nombre, ' +
+    'salvo que los custodios la ayuden contra las reglas.',
   exchange: 'Cambiar mi carta',
   exchanging: 'Su carta se está cambiando',
   exchangingHelp: 'Puede tardar un minuto. No cierre todavía esta página.',

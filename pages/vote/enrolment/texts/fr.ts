@@ -66,7 +66,10 @@ export const TEXTS: Texts = {
     'receipt-invalid':
       'Un serveur d’inscription a répondu, mais son reçu est faux. Ne vous y fiez pas : connectez-vous encore une fois, et si cela se reproduit, appelez le service.',
     unconfirmed:
-      'Votre inscription n’a pas reçu assez de confirmations, elle risque donc de ne pas compter. Connectez-vous encore une fois depuis la première page. Si cela se reproduit, réessayez plus tard ou appelez le service. Gardez les données de ce navigateur. Si l’inscription compte, vous pourrez voter ici.',
+      'Votre inscription n’a pas reçu assez de confirmations, elle risque donc de ne pas compter. ' +
+      'Connectez-vous encore une fois depuis la première page. ' +
+      'Si cela se reproduit, réessayez plus tard ou appelez le service. ' +
+      'Gardez les données de ce navigateur. Si l’inscription compte, vous pourrez voter ici.',
     lost: 'Ce navigateur n’a plus la clé pour laquelle vous vous êtes connecté. Connectez-vous encore une fois, dans le même navigateur et pas dans une fenêtre privée.',
   },
   tryAgain: 'Réessayer',
@@ -77,9 +80,12 @@ export const TEXTS: Texts = {
     `Si c’était vous, vous pourrez voter à partir du ${time}, sur cet appareil et sans connexion.`,
   notYou: 'Si ce n’était pas vous',
   notYouHelp:
-    'Vous devez vous inscrire vous-même. Utilisez un autre appareil, ou demandez d’abord à l’autre personne d’enregistrer ou d’imprimer sa clé. Supprimez ensuite la clé et inscrivez-vous ici.',
+    'Vous devez vous inscrire vous-même. ' +
+    'Utilisez un autre appareil, ou demandez d’abord à l’autre personne d’enregistrer ou d’imprimer sa clé. ' +
+    'Supprimez ensuite la clé et inscrivez-vous ici.',
   onlyCopy:
-    'C’est peut-être le seul exemplaire de la clé. Si vous la supprimez, l’autre personne ne pourra voter ici que si elle se réinscrit à temps.',
+    'C’est peut-être le seul exemplaire de la clé. ' +
+    'Si vous la supprimez, l’autre personne ne pourra voter ici que si elle se réinscrit à temps.',
   deviceKey: 'La clé sur cet appareil',
   lookLater:
     'Ouvrez à nouveau cette page peu avant. Elle vous dira si vous êtes dans la liste des électeurs.',
@@ -109,7 +115,10 @@ export const TEXTS: Texts = {
   letterFrom: (time) => `Vous pouvez échanger votre lettre à partir du ${time}.`,
   letterUntil: (time) => `Échangez votre lettre jusqu’au ${time}.`,
   letterWhy:
-    'En échange de votre lettre, vous recevez une clé, avec laquelle vous voterez quand le vote commencera. C’est cet appareil qui crée la clé : le service qui a envoyé la lettre ne peut donc pas la relier à votre nom, sauf si les dépositaires l’aident contre les règles.',
+    'En échange de votre lettre, vous recevez une clé, avec laquelle vous voterez quand le vote commencera. ' +
+    'C’est cet appareil qui crée la clé : ' +
+    'le service qui a envoyé la lettre ne peut donc pas la relier à votre nom, ' +
+    'sauf si les dépositaires l’aident contre les règles.',
   exchange: 'Échanger ma lettre',
   exchanging: 'Votre lettre est en cours d’échange',
   exchangingHelp: 'Cela peut prendre une minute. Ne fermez pas encore cette page.',

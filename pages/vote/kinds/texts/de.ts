@@ -23,7 +23,8 @@ export const TEXTS: Texts = {
   answersPublic:
     'Nach der Abstimmung wird ohne Namen veröffentlicht, was auf jedem Stimmzettel zu dieser Frage steht. Wer von Ihnen etwas Ungewöhnliches verlangt hat, könnte es wiedererkennen.',
   secrecy:
-    'Dieses Gerät verschlüsselt Ihre Auswahl, bevor es sie sendet. Nach der Abstimmung werden die Reihenfolgen, Noten und Punkte jedes Stimmzettels veröffentlicht, ohne Namen.',
+    'Dieses Gerät verschlüsselt Ihre Auswahl, bevor es sie sendet. ' +
+    'Nach der Abstimmung werden die Reihenfolgen, Noten und Punkte jedes Stimmzettels veröffentlicht, ohne Namen.',
 
   list: 'Wählen Sie eine Liste, dann mindestens eine Person auf dieser Liste.',
   candidates: 'Personen auf dieser Liste',

@@ -22,8 +22,8 @@ export const TEXTS = {
   approve: 'Choose all answers that you approve of.',
   answersPublic:
     'After the vote, what each ballot says here is published without names, so somebody who asked you for something unusual could recognise it.',
-  secrecy:
-    'This device encrypts your choices before it sends them. After the vote, the rankings, grades and points of each ballot are published, without names.',
+  secrecy: ('This device encrypts your choices before it sends them. ' +
+    'After the vote, the rankings, grades and points of each ballot are published, without names.') as string,
 
   // ---- lists ----
   list: 'Choose one list, then at least one of its candidates.',

@@ -23,7 +23,8 @@ export const TEXTS: Texts = {
   answersPublic:
     'Después de la votación se publica sin nombres lo que dice cada papeleta en esta pregunta. Si alguien le ha pedido algo poco común, podría reconocerlo.',
   secrecy:
-    'Este dispositivo cifra lo que ha elegido antes de enviarlo. Después de la votación se publican los órdenes, las calificaciones y los puntos de cada papeleta, sin nombres.',
+    'Este dispositivo cifra lo que ha elegido antes de enviarlo. ' +
+    'Después de la votación se publican los órdenes, las calificaciones y los puntos de cada papeleta, sin nombres.',
 
   list: 'Elija una lista y después al menos a una persona de ella.',
   candidates: 'Personas de esta lista',

@@ -24,7 +24,8 @@ export const TEXTS: Texts = {
   answersPublic:
     'Après le vote, le contenu de chaque bulletin pour cette question est publié sans les noms : si quelqu’un vous a demandé quelque chose d’inhabituel, il pourrait le reconnaître.',
   secrecy:
-    'Cet appareil chiffre vos choix avant de les envoyer. Après le vote, les classements, les mentions et les points de chaque bulletin sont publiés, sans les noms.',
+    'Cet appareil chiffre vos choix avant de les envoyer. ' +
+    'Après le vote, les classements, les mentions et les points de chaque bulletin sont publiés, sans les noms.',
 
   list: 'Choisissez une liste, puis au moins une personne de cette liste.',
   candidates: 'Personnes de cette liste',

@@ -70,7 +70,9 @@ export function proveFactors(
   return encodeProof({ challenge, response: modOrder(w - privateKey * challenge) })
 }
 
-/** Verifies that every factor is the same power of its alpha as `publicKey` is of g. Takes any factors and any proof. */
+/**
+ * Verifies that every factor is the same power of its alpha as `publicKey` is of g. Takes any factors and any proof.
+ */
 export function verifyFactors(
   election: Decrypted,
   tally: EncryptedTally,

@@ -41,7 +41,10 @@ export function decodeNumbers(encoded: Uint8Array, count: number): readonly numb
 /** Fillings that are checked together, when most searches end after about 16. */
 const CHECKED_AT_ONCE = 32
 
-/** Whether {@link encodeNumbers} gives this point of the subgroup for `count` numbers: with the first filling, and no other bits. */
+/**
+ * Whether {@link encodeNumbers} gives this point of the subgroup for `count` numbers: with the first filling, and no
+ * other bits.
+ */
 export function isEncodedNumbers(encoded: Uint8Array, count: number): boolean {
   const point = bigEndian(encoded)
   const numbers = point >> FILLING_BITS

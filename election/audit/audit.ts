@@ -52,7 +52,8 @@ export interface AuditHelp {
 
 /**
  * Verifies an archive, complete or still growing. `verify` can replace the verification of ballots, and answers like
- * `verifyBallots`. `proofs` is the content of the file of factor proofs; without it, the report names `unproven` trustees.
+ * `verifyBallots`. `proofs` is the content of the file of factor proofs; without it, the report names `unproven`
+ * trustees.
  */
 export function auditArchive(
   archive: Uint8Array | ByteSource,

@@ -44,7 +44,8 @@ export function auditFactors(
     else if (!verifyCheckedFactors(election, tally, keys[owner - 1]!, decryption.factors, proof))
       findings.fail(
         'A16',
-        `trustee ${owner}: the proof of its factors does not verify, so its decryption is false or the file of proofs was forged`,
+        `trustee ${owner}: ` +
+          'the proof of its factors does not verify, so its decryption is false or the file of proofs was forged',
       )
     proofs.delete(owner)
   }

@@ -5,6 +5,9 @@
  * So a log-in replaces an entry only if it was made after that entry had arrived here. If the provider's clock is ahead,
  * two entries out of one log-in can pass this rule. They cancel each other, and both are kept as evidence.
  *
+ * Any desk can bring a copy of an entry first: without its proofs, or with another person's log-in for the same nonce.
+ * So a copy with proofs replaces one without, and no copy keeps it out. `standing.ts` decides between two people.
+ *
  * A promise resolves when the entry is on the disk. Entries that arrive together are written together.
  */
 import type { JWK } from 'jose'
@@ -44,14 +47,16 @@ interface Standing {
   readonly at: number
   readonly arrivedAt: number
   readonly hasReplaced: boolean
+  readonly isProven: boolean
   readonly ids: readonly string[]
   readonly credentials: readonly string[]
 }
 
-/** The person who has handed in a ticket, and whether a proof binds it to the person's log-in. */
+/** The person who has handed in a ticket. */
 interface Owner {
   readonly place: number
-  readonly isProven: boolean
+  /** The nonce to which a proof binds the ticket; undefined without a proof. */
+  readonly provenFor: string | undefined
 }
 
 interface Waiting {
@@ -111,9 +116,10 @@ export class Book {
     return ids.length === 1 ? nonceIn(ids[0]!) : undefined
   }
 
-  /** Whether this entry stands for a person, with this log-in or a later one. */
+  /** Whether this entry stands for a person with its proofs, and with this log-in or a later one. */
   has(place: number, nonce: string, at: number): boolean {
-    return this.standing(place) === nonce && this.#people.get(place)!.at >= at
+    const known = this.#people.get(place)
+    return this.standing(place) === nonce && known!.isProven && known!.at >= at
   }
 
   /** Enters an entry, or says why it does not stand. */
@@ -170,7 +176,7 @@ export class Book {
       const batch = this.#nextBatch()
       const judged = batch.map((one) => {
         const id = this.#idOf(one.entry)
-        const entry = { ...one.entry, hasReplaced: this.#hasRival(one.entry) }
+        const entry = this.#withHistory(one.entry)
         return { ...one, entry, id, ...this.#judge(entry, id) }
       })
       const operations = judged.flatMap(({ changes }) => changes)
@@ -202,15 +208,19 @@ export class Book {
     return batch
   }
 
-  /** An entry that stands keeps its id when it comes again with a later log-in. */
+  /** An entry that stands keeps its id when it comes again with its proofs or a later log-in. */
   #idOf({ place, nonce, entry }: NewEntry): string {
     return this.standing(place) === nonce ? this.#people.get(place)!.ids[0]! : entryId(nonce, entry)
   }
 
-  /** Whether this desk holds or has held an entry of the person with another nonce. */
-  #hasRival({ place, nonce }: NewEntry): boolean {
+  /** Notes whether the person has had an entry with another nonce. Proofs that come late do not delay the arrival. */
+  #withHistory(entry: NewEntry): NewEntry {
+    const { place, nonce, at } = entry
     const known = this.#people.get(place)
-    return known !== undefined && (known.hasReplaced || known.ids.some((id) => nonceIn(id) !== nonce))
+    if (known === undefined) return { ...entry, hasReplaced: false }
+    const hasReplaced = known.hasReplaced || known.ids.some((id) => nonceIn(id) !== nonce)
+    const isAgain = this.standing(place) === nonce && at <= known.at
+    return { ...entry, hasReplaced, ...(isAgain && { arrivedAt: known.arrivedAt }) }
   }
 
   #judge(
@@ -225,18 +235,23 @@ export class Book {
       changes: [],
     })
     const known = this.#people.get(place)
-    if (known !== undefined && at < known.at) return refuse('newer-entry')
-    // With a later log-in, an entry that was cancelled stands again.
-    if (known?.at === at && known.ids.map(nonceIn).includes(nonce))
-      return refuse(known.ids.length === 1 ? 'same' : 'log-in-used')
-    if (countingIn(entry).some((ticket) => this.#isTaken(ticket, place))) return refuse('ticket-taken')
+    const isAgain = this.standing(place) === nonce
+    if (isAgain) {
+      const isBetter = isProven(entry) === known!.isProven ? at > known!.at : isProven(entry)
+      if (!isBetter) return refuse('same')
+    } else if (known !== undefined) {
+      if (at < known.at) return refuse('newer-entry')
+      // With a later log-in, an entry that was cancelled stands again.
+      if (at === known.at && known.ids.map(nonceIn).includes(nonce)) return refuse('log-in-used')
+    }
+    if (countingIn(entry).some((ticket) => this.#isTaken(ticket, place, nonce))) return refuse('ticket-taken')
     const kept: Kept = {
       entry,
       at,
       ...(arrivedAt !== undefined && { arrivedAt }),
       ...(hasReplaced && { hasReplaced }),
     }
-    if (this.standing(place) === nonce) return { result: 'same', changes: [put(ENTRIES, id, kept)] }
+    if (isAgain) return { result: 'same', changes: [put(ENTRIES, id, kept)] }
     if (known !== undefined && at <= known.arrivedAt) return refuse('log-in-early')
     const isSecond = at === known?.at
     if (isSecond && known!.ids.length > 1) return refuse('log-in-used')
@@ -254,27 +269,33 @@ export class Book {
     }
   }
 
-  /** Whether another person has a ticket. A copy without a proof does not keep out the person who has the secret. */
-  #isTaken({ credential, proof }: HandedTicket, place: number): boolean {
+  /** Whether another person has a ticket. Only a proof for another nonce keeps out a ticket with a proof. */
+  #isTaken({ credential, proof }: HandedTicket, place: number, nonce: string): boolean {
     const owner = this.#owners.get(credential)
-    return owner !== undefined && owner.place !== place && (owner.isProven || proof === undefined)
+    if (owner === undefined || owner.place === place) return false
+    return proof === undefined || (owner.provenFor ?? nonce) !== nonce
   }
 
   /** Notes a stored entry in memory. */
   #place(place: number, id: string, { entry, at, arrivedAt = at, hasReplaced = false }: Kept): void {
     const known = this.#people.get(place)
-    if (known !== undefined && known.at > at) return
-    const isSecond = known?.at === at
+    const isRival = known !== undefined && !known.ids.includes(id)
+    if (isRival && known.at > at) return
+    const isSecond = isRival && known.at === at
     const credentials = credentialsIn(entry)
     for (const one of isSecond ? [] : (known?.credentials ?? []))
       if (this.#owners.get(one)?.place === place) this.#owners.delete(one)
-    for (const ticket of countingIn(entry))
-      if (!this.#isTaken(ticket, place))
-        this.#owners.set(ticket.credential, { place, isProven: ticket.proof !== undefined })
+    const provenFor = isProven(entry) ? nonceIn(id) : undefined
+    for (const one of credentials) {
+      const owner = this.#owners.get(one)
+      if (owner === undefined || (owner.provenFor === undefined && provenFor !== undefined))
+        this.#owners.set(one, { place, provenFor })
+    }
     this.#people.set(place, {
       at,
       arrivedAt,
       hasReplaced,
+      isProven: provenFor !== undefined,
       ids: isSecond ? [...known!.ids, id] : [id],
       credentials: isSecond ? [...known!.credentials, ...credentials] : credentials,
     })
@@ -296,6 +317,10 @@ function nonceIn(id: string): string {
 /** The tickets that count. */
 function countingIn({ tickets }: Entry): readonly HandedTicket[] {
   return tickets.filter(({ proof, ballot }) => (proof ?? ballot) !== undefined)
+}
+
+function isProven(entry: Entry): boolean {
+  return countingIn(entry).every(({ proof }) => proof !== undefined)
 }
 
 function credentialsIn(entry: Entry): readonly string[] {

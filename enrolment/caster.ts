@@ -155,10 +155,15 @@ export class Caster {
   }
 }
 
+/** Yields each ticket of an exchange once, although two people can have handed it in. */
 async function* ballotsIn(book: Book, uuid: string): AsyncGenerator<HandedTicket> {
+  const seen = new Set<string>()
   for await (const [, { entry }] of book.entries())
-    for (const ticket of entry.tickets)
-      if (ticket.election === uuid && ticket.ballot !== undefined) yield ticket
+    for (const ticket of entry.tickets) {
+      if (ticket.election !== uuid || ticket.ballot === undefined || seen.has(ticket.credential)) continue
+      seen.add(ticket.credential)
+      yield ticket
+    }
 }
 
 const fileIn = (directory: string): string => join(directory, 'exchanges.json')

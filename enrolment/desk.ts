@@ -243,8 +243,8 @@ function withoutOthers(
   tickets: readonly HandedTicket[],
   own: readonly HandedTicket[],
 ): readonly HandedTicket[] {
-  return tickets.map((ticket) =>
-    own.includes(ticket) ? ticket : { election: ticket.election, credential: ticket.credential },
+  return tickets.map(
+    ({ election, credential }) => own.find((one) => one.election === election) ?? { election, credential },
   )
 }
 

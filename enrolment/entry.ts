@@ -27,6 +27,8 @@ export interface Identified {
   readonly person: Listed
   /** When the person logged in, in seconds since 1970. */
   readonly at: number
+  /** When the provider made the token, in seconds since 1970. It has known the nonce since then. */
+  readonly issuedAt: number
   /** The client id of the desk through which the person logged in. */
   readonly client: string
 }
@@ -102,12 +104,16 @@ export class EntryCheck {
     if (person === undefined) return refuse('not-on-list', 'nobody on the list of voters fits this log-in')
     if (person === 'several')
       return refuse('several-on-list', 'several people on the list of voters fit this log-in')
-    return ok({ entry, nonce, person, at, client })
+    return ok({ entry, nonce, person, at, issuedAt: Number(claims.iat), client })
   }
 
   /**
    * Verifies the tickets that count for a person, and returns only these: the one of the election; or, for the person's number of votes, one of an exchange and one of
    * an exchange in reserve.
+   *
+   * Older devices made no proofs for an exchange, so a desk can strip them from an entry, and older desks stored false
+   * ones. Such tickets come back with all their proofs or with none. Without them, they give way to a copy that has
+   * them (`book.ts`, `standing.ts`).
    */
   tickets({ entry, nonce, person }: Identified): Result<readonly HandedTicket[], EntryRefusal> {
     const own = entry.tickets.flatMap((ticket) => {
@@ -122,22 +128,16 @@ export class EntryCheck {
     if (new Set(own.map(({ exchange }) => `${exchange?.group}/${exchange?.groups}`)).size > 1)
       return refuse('ticket-invalid', 'the ticket in reserve belongs to another group than the first one')
     for (const { ticket, exchange } of own) {
-      const problem = ticketProblem(ticket, nonce, exchange) ?? rollProblem(ticket)
+      const problem =
+        (exchange === undefined ? proofProblem(ticket, nonce) : ballotProblem(ticket, exchange)) ??
+        rollProblem(ticket)
       if (problem !== undefined) return refuse('ticket-invalid', problem)
     }
-    return ok(own.map(({ ticket }) => ticket))
+    const tickets = own.map(({ ticket }) => ticket)
+    if (this.#exchanges.size === 0) return ok(tickets.map(({ ballot: _, ...ticket }) => ticket))
+    const isProven = tickets.every((ticket) => proofProblem(ticket, nonce) === undefined)
+    return ok(isProven ? tickets : tickets.map(({ proof: _, ...ticket }) => ticket))
   }
-}
-
-/**
- * Older devices made no proof for the ticket of an exchange, and no longer have its secret. Such a ticket is valid, but
- * gives way to the same ticket with a proof (`book.ts`, `standing.ts`).
- */
-function ticketProblem(ticket: HandedTicket, nonce: string, exchange?: KnownExchange): string | undefined {
-  if (exchange === undefined) return proofProblem(ticket, nonce)
-  return (
-    ballotProblem(ticket, exchange) ?? (ticket.proof === undefined ? undefined : proofProblem(ticket, nonce))
-  )
 }
 
 /** Applies the rules for a line of a roll, because the network refuses a whole roll for one bad line. */

@@ -70,7 +70,9 @@ export async function writeEvidence(
   const hash = createHash('sha256')
   let entries = 0
   const line = (value: unknown): string => {
-    const text = `${JSON.stringify(value)}\n`
+    // Later releases of Node.js end lines at these two characters, and a voter can put them into an entry.
+    const json = JSON.stringify(value).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')
+    const text = `${json}\n`
     hash.update(text)
     return text
   }

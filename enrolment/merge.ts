@@ -138,6 +138,7 @@ async function judge(
     identified.ok && tickets.ok
       ? {
           ...{ nonce: identified.value.nonce, person: identified.value.person, at: identified.value.at },
+          issuedAt: identified.value.issuedAt,
           files: new Set<number>(),
           isProven: tickets.value.every(({ proof }) => proof !== undefined),
           tickets: tickets.value.map(({ election, credential }) => ({ election, credential })),

@@ -13,6 +13,8 @@ export interface Found {
   readonly person: Listed
   /** When the person logged in, in seconds since 1970. */
   readonly at: number
+  /** When the provider made the token, in seconds since 1970. */
+  readonly issuedAt: number
   readonly tickets: readonly { readonly election: string; readonly credential: string }[]
   /** Whether a proof binds each ticket to the log-in. */
   readonly isProven: boolean
@@ -75,13 +77,14 @@ export function standingEntries(
 function joined(copies: readonly Found[], desks: number): Held {
   const latestFirst = copies.toSorted((a, b) => b.at - a.at)
   const isProven = copies.some((one) => one.isProven)
+  const issuedAt = copies.reduce((first, one) => Math.min(first, one.issuedAt), Number.POSITIVE_INFINITY)
   const files = new Set<number>()
   let reached: Found | undefined
   for (const copy of latestFirst) {
     for (const file of copy.files) files.add(file)
     if (2 * files.size > desks) reached ??= copy
   }
-  return { ...(reached ?? latestFirst[0]!), files, isProven, isCommon: reached !== undefined }
+  return { ...(reached ?? latestFirst[0]!), files, issuedAt, isProven, isCommon: reached !== undefined }
 }
 
 /** Chooses among the entries of one person. */
@@ -98,17 +101,31 @@ function choose(held: readonly Held[]): { readonly entry?: Held; readonly confli
   return { entry: latest, conflict: isContested ? 'entries-outvoted' : 'entries-replaced' }
 }
 
-/** Of several entries with one ticket, a proof wins, and then the majority of desks. In a tie all of them lose. */
 function losersOfSharedTickets(entries: readonly Held[]): ReadonlySet<Held> {
-  const rankOf = ({ isProven, isCommon }: Held): number => (isProven ? 2 : 0) + (isCommon ? 1 : 0)
   const claims = grouped(entries, ({ tickets }) => new Set(tickets.map(({ credential }) => credential)))
-  const losers = new Set<Held>()
-  for (const claimants of claims.values()) {
-    const [best, ...others] = claimants.toSorted((a, b) => rankOf(b) - rankOf(a))
-    for (const one of others) losers.add(one)
-    if (others.length > 0 && rankOf(others[0]!) === rankOf(best!)) losers.add(best!)
+  return new Set(
+    [...claims.values()].flatMap((claimants) => {
+      const winner = winnerAmong(claimants)
+      return claimants.filter((one) => one !== winner)
+    }),
+  )
+}
+
+/**
+ * Chooses among entries with one ticket. A proof wins, then the majority of desks, then the earlier token, because a
+ * copy needs a log-in after the nonce has become known. Entries with one nonce have one key, so a tie between them does
+ * not remove it: the first in the list wins. In any other tie all of them lose.
+ */
+function winnerAmong(claimants: readonly Held[]): Held | undefined {
+  // A proof is for a nonce, so it counts for a person whose copy lacks it.
+  const proven = new Set(claimants.filter((one) => one.isProven).map(({ nonce }) => nonce))
+  const rankOf = ({ nonce, isCommon }: Held): number => {
+    const isProven = proven.has(nonce)
+    return (isProven ? 2 : 0) + (isCommon ? 1 : 0)
   }
-  return losers
+  const compare = (a: Held, b: Held): number => rankOf(b) - rankOf(a) || a.issuedAt - b.issuedAt
+  const best = claimants.toSorted(compare)[0]!
+  return claimants.some((one) => one.nonce !== best.nonce && compare(one, best) === 0) ? undefined : best
 }
 
 function grouped<T, K>(all: readonly T[], keysOf: (one: T) => Iterable<K>): ReadonlyMap<K, readonly T[]> {

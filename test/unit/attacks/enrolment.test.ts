@@ -97,8 +97,8 @@ describe('one enrolment desk', () => {
 
   it("cannot use a ticket's proof under another log-in", async () => {
     const ada = await town.entry('ada', [town.ticket(0)])
-    const merged = await merge([await town.entry('eve', [{ handed: ada.tickets[0]! }])])
-    assert.equal(merged.enrolled, 0)
+    const eve = await town.entry('eve', [{ handed: ada.tickets[0]! }])
+    assert.deepEqual(named(await merge([ada], [eve], [eve]), 'ticket-shared'), ['Eve'])
   })
 
   it('cannot remove a voter whose older device made no proof, if the other two desks have the entry', async () => {

@@ -1,0 +1,176 @@
+/** The desk of Sparta alters Ada's entry and hands it in at the real desks of Athens and Corinth. Eve helps it. */
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fromHex, toHex, unwrap, utf8 } from '../../../base/index.ts'
+import type { Entry, HandedTicket } from '../../../client/index.ts'
+import { logInNonce } from '../../../election/index.ts'
+import { readEntries, writeEvidence } from '../../../enrolment/evidence.ts'
+import { type Merged, mergeEvidence } from '../../../enrolment/merge.ts'
+import { readVoterList } from '../../../office/index.ts'
+import { aDeskKey, anEnrolmentDesk, type TestDesk } from '../../support/enrolment-desk.ts'
+import { anIdentityProvider, type IdentityProvider } from '../../support/identity-provider.ts'
+import { privateKeyOf } from '../../support/ledger-builders.ts'
+import { anEnrolment, DESKS, type TestEnrolment } from '../../support/merged-desks.ts'
+import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+
+const LIST = 'name,email\nEve,eve@x.example\nAda,ada@x.example\n'
+const VOTERS = unwrap(readVoterList(utf8(LIST)))
+
+const withoutProof = ({ proof: _, ...ticket }: HandedTicket): HandedTicket => ticket
+const stripped = (entry: Entry): Entry => ({ ...entry, tickets: entry.tickets.map(withoutProof) })
+
+describe('an entry that a cheating desk has altered', () => {
+  let town: TestEnrolment
+  let provider: IdentityProvider
+  let honest: TestDesk[]
+  let seconds: number
+  let ada: Entry
+  before(async () => {
+    town = anEnrolment()
+    provider = await anIdentityProvider({})
+  })
+  after(() => provider.stop())
+  beforeEach(async () => {
+    seconds = 2000
+    const { network, election, exchanges, opensAt, closesAt } = town.terms
+    honest = []
+    for (const name of DESKS.slice(0, 2))
+      honest.push(
+        await anEnrolmentDesk({
+          provider,
+          network,
+          exchanges,
+          voters: LIST,
+          registrarKey: privateKeyOf(name),
+          settings: { election, opensAt, closesAt },
+          dependencies: { now: () => 1000 * seconds },
+        }),
+      )
+    ada = await loggedIn('ada', await town.entry('ada', [town.ticket(0), town.ticket(2)]))
+  })
+  afterEach(() => Promise.all(honest.map((desk) => desk.stop())))
+
+  /** Returns the entry with a new log-in of this person for its nonce. */
+  async function loggedIn(name: string, entry: Entry, wait = 5): Promise<Entry> {
+    seconds += wait
+    const tickets = entry.tickets.map((one) => ({ ...one, credential: fromHex(one.credential)! }))
+    const nonce = logInNonce(fromHex(entry.network)!, tickets, fromHex(entry.salt)!)
+    const claims = { email: `${name}@x.example`, nonce, aud: 'desk-1', auth_time: seconds, iat: seconds }
+    return { ...entry, token: await provider.token(claims) }
+  }
+
+  /** Returns an entry of Eve with a ticket of her own and a copy of Ada's ticket in reserve. */
+  async function copyOfReserve(): Promise<Entry> {
+    const tickets = [town.ticket(0), { handed: withoutProof(ada.tickets[1]!) }]
+    return loggedIn('eve', await town.entry('eve', tickets))
+  }
+
+  async function handIn(entry: Entry, desks = honest): Promise<readonly number[]> {
+    const request = { method: 'POST', body: JSON.stringify(entry) }
+    const answers = await Promise.all(desks.map(({ address }) => fetch(`${address}entries`, request)))
+    await Promise.all(answers.map((answer) => answer.text()))
+    return answers.map(({ status }) => status)
+  }
+
+  async function storedAt({ book }: TestDesk): Promise<readonly Entry[]> {
+    const entries = []
+    for await (const [, { entry }] of book.entries()) entries.push(entry)
+    return entries
+  }
+
+  /** Merges the files of the honest desks with one of Sparta that has these entries. */
+  function merge(...entries: readonly Entry[]): Promise<Merged> {
+    const terms = { ...town.terms, issuer: new URL(provider.issuer).href, audiences: ['desk-1'] }
+    return inTemporaryDirectory(async (directory) => {
+      const files = [await town.evidence(directory, 'Sparta', { entries, head: { terms } })]
+      for (const [i, { book }] of honest.entries()) {
+        const registrar = DESKS[i]!
+        const key = aDeskKey(terms.network, terms.election, privateKeyOf(registrar), 1e7)
+        files.push(join(directory, registrar))
+        await writeEvidence(files.at(-1)!, { terms, electionName: 'E', registrar }, book, key)
+      }
+      return mergeEvidence(files, VOTERS)
+    })
+  }
+
+  /** Returns the names under which Ada's two tickets are on the rolls. */
+  function holders({ rolls }: Merged): readonly (string | undefined)[] {
+    return ada.tickets.map(
+      ({ election, credential }) =>
+        rolls.get(election)!.find((one) => toHex(one.credential) === credential)?.person.name,
+    )
+  }
+
+  it('does not let a helping voter remove a voter from the roll', async () => {
+    await handIn(stripped(ada))
+    assert.deepEqual(await handIn(ada), [200, 200])
+    await handIn(await loggedIn('eve', ada))
+    await handIn(await loggedIn('eve', { ...stripped(ada), salt: '00'.repeat(32) }))
+    assert.deepEqual(holders(await merge()), ['Ada', 'Ada'])
+  })
+
+  it('gives way to the true entry, whatever happened to its proofs', async () => {
+    const [first, reserve] = ada.tickets as [HandedTicket, HandedTicket]
+    for (const altered of [withoutProof(reserve), { ...reserve, proof: first.proof! }])
+      await handIn({ ...ada, tickets: [first, altered] })
+    await handIn(ada)
+    assert.deepEqual(await storedAt(honest[0]!), [ada])
+  })
+
+  it('keeps no proof out with a later log-in, whether it comes first or last', async () => {
+    const later = stripped(await loggedIn('ada', ada))
+    await handIn(later, [honest[0]!])
+    assert.deepEqual(await handIn(ada), [200, 200])
+    await handIn(later)
+    for (const desk of honest) assert.deepEqual([await storedAt(desk), desk.book.enrolled], [[ada], 1])
+  })
+
+  it("does not keep the true entry out if it comes first with a helper's log-in", async () => {
+    const eve = await loggedIn('eve', ada)
+    await handIn(eve)
+    assert.deepEqual(await handIn(ada), [200, 200])
+    const merged = await merge(eve)
+    assert.deepEqual([holders(merged), merged.enrolled], [['Ada', 'Ada'], 1])
+  })
+
+  it('leaves the tickets on the roll if the helper logs in within the same second', async () => {
+    await handIn(await loggedIn('eve', ada, 0), [honest[1]!])
+    await handIn(ada, [honest[0]!])
+    const merged = await merge()
+    assert.deepEqual([holders(merged).includes(undefined), merged.enrolled], [false, 1])
+  })
+
+  it('does not remove a voter whose entry reached only one honest desk', async () => {
+    await handIn(stripped(ada), [honest[0]!])
+    await handIn(ada, [honest[0]!])
+    assert.deepEqual(holders(await merge(await loggedIn('eve', ada))), ['Ada', 'Ada'])
+    const copy = await copyOfReserve()
+    await handIn(copy)
+    assert.deepEqual(holders(await merge(copy)), ['Ada', 'Ada'])
+  })
+
+  it('does not remove a voter whose older device made no proofs', async () => {
+    await handIn(stripped(ada))
+    await handIn(await loggedIn('eve', stripped(ada)))
+    const copy = await copyOfReserve()
+    await handIn(copy)
+    assert.deepEqual(holders(await merge(copy)), ['Ada', 'Ada'])
+  })
+
+  it('counts if older desks have stored it with false proofs or none', async () => {
+    const proof = 'ab'.repeat(64)
+    const entry = { ...ada, tickets: ada.tickets.map((ticket) => ({ ...ticket, proof })) }
+    for (const { book } of honest)
+      await book.enter({ entry, nonce: ada.salt, place: 1, at: seconds, isTold: false })
+    assert.deepEqual(holders(await merge(await loggedIn('eve', ada))), ['Ada', 'Ada'])
+  })
+
+  it('does not split a line of evidence with the line separators of Unicode', () =>
+    inTemporaryDirectory(async (directory) => {
+      const entry = { ...ada, token: `${ada.token}\u2028\u2029` }
+      const path = await town.evidence(directory, 'Athens', { entries: [entry] })
+      assert.doesNotMatch(readFileSync(path, 'utf8'), /[\u2028\u2029]/)
+      for await (const kept of readEntries(path)) assert.deepEqual(kept.entry, entry)
+    }))
+})

@@ -1,8 +1,10 @@
 /**
- * The entries of a desk, in its database. A person has one entry: that of the latest log-in. It says whether it has replaced another one.
+ * The entries of a desk, in its database. A person has one entry: that of the latest log-in.
+ * It says whether it has replaced another one.
  *
  * While a person logs in at a desk, that desk can get further log-ins for tickets of its own, also through other desks.
- * So a log-in replaces an entry only if it was made after that entry had arrived here. If the provider's clock is ahead,
+ * So a log-in replaces an entry only if it was made after that entry had arrived here.
+ * If the provider's clock is ahead,
  * two entries out of one log-in can pass this rule. They cancel each other, and both are kept as evidence.
  *
  * Any desk can bring a copy of an entry first: without its proofs, or with another person's log-in for the same nonce.

@@ -64,14 +64,17 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
   ),
   'log-in-early': new RefusedEntry(
     'log-in-used',
-    'another entry of this person arrived after this log-in, and stands; the person must log in again, through another desk',
+    'another entry of this person arrived after this log-in, and stands; the person must log in again, ' +
+      'through another desk',
   ),
   'ticket-taken': new RefusedEntry('ticket-invalid', 'another person has handed in this ticket'),
 }
 
 export class EnrolmentDesk {
   readonly #parts: DeskParts
-  /** The log-ins that have been charged to their person. Another desk sees them all, and could send one again and again. */
+  /**
+   * The log-ins that have been charged to their person. Another desk sees them all, and could send one again and again.
+   */
   readonly #charged = new RecentMap<true>(PERSONS_REMEMBERED)
   readonly #ofPersons = new Budget({
     perSecond: PERSON_PER_HOUR / 3600,
@@ -106,7 +109,10 @@ export class EnrolmentDesk {
     }
   }
 
-  /** Takes the provider's answer. Returns the address with the token or its reference, or with the reason why there is none. `query` begins with a question mark. */
+  /**
+   * Takes the provider's answer. Returns the address with the token or its reference, or with the reason why there is
+   * none. `query` begins with a question mark.
+   */
   async loggedIn(query: string): Promise<string> {
     const { passages, provider } = this.#parts
     const passage = passages.open(new URLSearchParams(query).get('state') ?? '')

@@ -25,7 +25,10 @@ export interface EvidenceHead {
   readonly electionName: string
   /** The name of the desk's registrar, in the desk's own words. */
   readonly registrar: string
-  /** Public keys of all registrars of the election, in hexadecimal, as the network certified them. Older files have none. */
+  /**
+   * Public keys of all registrars of the election, in hexadecimal, as the network certified them. Older files have
+   * none.
+   */
   readonly registrars?: readonly string[]
   /** The names of these registrars in the genesis file, by their keys. Older files have none. */
   readonly names?: Readonly<Record<string, string>>
@@ -70,7 +73,7 @@ export async function writeEvidence(
   const hash = createHash('sha256')
   let entries = 0
   const line = (value: unknown): string => {
-    // Later releases of Node.js end lines at these two characters, and a voter can put them into an entry.
+    // Node.js 24 ends lines at these two characters, and a voter can put them into an entry.
     const json = JSON.stringify(value).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')
     const text = `${json}\n`
     hash.update(text)

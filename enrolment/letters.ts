@@ -44,7 +44,8 @@ export async function readLetters(
       if (exchanges.get(election)?.isReserve !== true)
         throw new OfficeError(
           'letters-invalid',
-          `${directory} has no register, so its letters belong to no person on the list; ask for register.csv of these letters`,
+          `${directory} has no register, so its letters belong to no person on the list; ask for ` +
+            'register.csv of these letters',
         )
       const { entries } = await readRoll(join(directory, 'roll.json'))
       letters.push({ election, people: [], unnamed: entries })
@@ -86,7 +87,9 @@ function holderProblem(
   return `has weight ${weight} on the list of voters, but a letter for an exchange of weight ${exchange.weight}`
 }
 
-/** A reserve has no register of its own, so it takes only as many tickets as the register of its first exchange names. */
+/**
+ * A reserve has no register of its own, so it takes only as many tickets as the register of its first exchange names.
+ */
 function requireNamedReserves(
   letters: readonly LetterRoll[],
   exchanges: ReadonlyMap<string, Exchange>,
@@ -99,7 +102,9 @@ function requireNamedReserves(
     if (tickets.length > named.length)
       throw new OfficeError(
         'letters-invalid',
-        `the letters have ${tickets.length} tickets for exchange ${uuid}, which is in reserve, but the register of its first exchange names ${named.length} people; give the letters of both exchanges, each once`,
+        `the letters have ${tickets.length} tickets for exchange ${uuid}, which is in reserve, but the ` +
+          `register of its first exchange names ${named.length} people; give the letters of both exchanges, ` +
+          'each once',
       )
   }
 }

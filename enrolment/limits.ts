@@ -10,7 +10,10 @@ export const TOKEN_LENGTH_MAX = 16_384
 export const RETURN_LENGTH_MAX = 500
 /** How long a log-in may take at the provider. People look for their telephones and passwords. */
 export const LOG_IN_MS: number = 30 * 60_000
-/** How long a token waits for its reference. A slow device loads the page meanwhile, and some people copy the address by hand. */
+/**
+ * How long a token waits for its reference. A slow device loads the page meanwhile, and some people copy the address by
+ * hand.
+ */
 export const REFERENCE_MS: number = 5 * 60_000
 /** Maximum number of tokens that wait: 80 MB at most. Devices take them within seconds. */
 export const REFERENCES_MAX = 5_000

@@ -174,7 +174,9 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
     if (witness === undefined && !lacks(certified)) continue
     throw new OfficeError(
       'evidence-invalid',
-      `${path} is from a desk of the key ${head.key.registrar}, which is no registrar of this election according to ${witness?.path ?? 'the network'}; leave out the file that is wrong, and tell the other registrars`,
+      `${path} is from a desk of the key ${head.key.registrar}, which is no registrar of this election ` +
+        `according to ${witness?.path ?? 'the network'}; leave out the file that is wrong, and tell the other ` +
+        'registrars',
     )
   }
 }
@@ -267,7 +269,9 @@ function missingIn(file: number, desk: string, entries: readonly Found[]): reado
   return [
     {
       ...{ code: 'entries-missing', desk, people: missing.map(({ person }) => person.name) },
-      detail: `it lacks ${missing.length} of ${entries.length} entries that other desks have: it was away for a while, the voters' devices did not hand in there, or it leaves voters out. They are on the roll`,
+      detail:
+        `it lacks ${missing.length} of ${entries.length} entries that other desks have: it was away for a ` +
+        "while, the voters' devices did not hand in there, or it leaves voters out. They are on the roll",
     },
   ]
 }

@@ -142,7 +142,8 @@ async function tryProvider(
     ...(needsVerified && known.claims?.includes('email_verified') === false
       ? [
           warning(
-            'the provider does not list the claim email_verified, without which no e-mail address counts; if people cannot choose their addresses there, set provider.assignsAddresses: true',
+            'the provider does not list the claim email_verified, without which no e-mail address counts; if ' +
+              'people cannot choose their addresses there, set provider.assignsAddresses: true',
           ),
         ]
       : []),

@@ -4,8 +4,8 @@
  *
  * While a person logs in at a desk, that desk can get further log-ins for tickets of its own, also through other desks.
  * So a log-in replaces an entry only if it was made after that entry had arrived here.
- * If the provider's clock is ahead,
- * two entries out of one log-in can pass this rule. They cancel each other, and both are kept as evidence.
+ * If the provider's clock is ahead, two entries out of one log-in can pass this rule. They cancel each other, and both
+ * are kept as evidence.
  *
  * Any desk can bring a copy of an entry first: without its proofs, or with another person's log-in for the same nonce.
  * So a copy with proofs replaces one without, and no copy keeps it out. `standing.ts` decides between two people.

@@ -2,7 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Stepped, type Transaction, withStep } from '../../../ledger/index.ts'
+import { type Transaction, withStep } from '../../../ledger/index.ts'
+import type { Stepped } from '../../../ledger/steps.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk.ts'
 import {

@@ -5,7 +5,7 @@
  */
 import { assert, Budget, RecentMap } from '../../base/index.ts'
 import type { Decoded, FindBelenios, Rejection } from '../../ledger/index.ts'
-import { beleniosElection, blockRoom, carried, decodeSparing, electionRecord } from '../../ledger/index.ts'
+import { beleniosElection, carried, decodeSparing, electionRecord } from '../../ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
@@ -23,6 +23,7 @@ import {
 import type { Meter, QueueFill } from '../meter.ts'
 import { admissionOf, COME_LATER, EARLY } from './admission.ts'
 import type { Sender } from './arrivals.ts'
+import { candidatesOf } from './candidates.ts'
 import {
   areSparse,
   detached,
@@ -30,7 +31,6 @@ import {
   MAY_BECOME_VALID,
   type PoolEntry,
   type PoolOutcome,
-  type Slot,
   slotOf,
 } from './entry.ts'
 import { type Held, KNOWN, outcomesOf, type Received } from './held.ts'
@@ -77,6 +77,7 @@ export class Pool {
     this.#space = new PoolSpace(
       { ...LIMITS, ...options },
       (uuid) => electionRecord(this.#chain.state(), uuid)?.administrator,
+      (entry) => this.#early.size > 0 && this.#early.has(entry.id) && this.#admission(entry) === EARLY,
     )
     this.#chain.relyOn((id) => this.get(id)?.transaction.kind === 'ballot')
   }
@@ -131,33 +132,9 @@ export class Pool {
     return [...this.#held.values()].flatMap(({ link }) => link?.value ?? [])
   }
 
-  /**
-   * Transactions for the next block, in turns of the shares, up to a number and a total size. Of a voter's ballots only
-   * the oldest is among them, because a block sorts its ballots by id and may refuse the last of them as too many.
-   * Other transactions that no block has room for take no bytes from the ballots.
-   */
+  /** Transactions for the next block; see {@link candidatesOf}. */
   candidates(maxTransactions: number, maxBytes: number): readonly Decoded[] {
-    const candidates: Decoded[] = []
-    const voters = new Set<Slot | undefined>()
-    const [room, spare] = [blockRoom(), blockRoom()]
-    let bytes = 0
-    for (const entry of this.#space.shares.inTurn()) {
-      if (candidates.length >= maxTransactions) break
-      if (entry.transaction.kind !== 'ballot' && !room.takes(entry.transaction, entry.bytes)) {
-        // The block can take these in place of transactions that it rejects.
-        if (spare.takes(entry.transaction, entry.bytes)) candidates.push(entry)
-        continue
-      }
-      if (entry.transaction.kind === 'ballot' && this.#space.slots.isShared(entry)) {
-        if (voters.has(entry.slot)) continue
-        voters.add(entry.slot)
-      }
-      if (this.#early.size > 0 && this.#early.has(entry.id) && this.#admission(entry) === EARLY) continue
-      if (bytes + entry.bytes.length > maxBytes) break
-      candidates.push(entry)
-      bytes += entry.bytes.length
-    }
-    return candidates
+    return candidatesOf(this.#space, maxTransactions, maxBytes)
   }
 
   /** Removes transactions that the ledger rejected while building a block, except those that a later time or an earlier block may make valid. */

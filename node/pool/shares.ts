@@ -8,21 +8,34 @@
  * those of their trustees another. Every other share is a group of its own.
  *
  * Space: a share may use up to ROOM_SHARE times the free space (Choudhury and Hahne, "Dynamic queue length thresholds
- * for shared-memory packet switches", 1998), and a group three times that. So a share leaves space for another one of its
- * group, and a group for other groups.
+ * for shared-memory packet switches", 1998), and a group three times that. So a share leaves space for another one of
+ * its group, and a group for other groups.
  *
- * Blocks: the groups take turns with one transaction each, and so do the shares inside a group, the oldest transaction
- * first. The group and the share that waited longest for a place in a block begin, so that each gets a turn even if a
- * block has no space for all.
+ * Blocks: the groups get equal parts of a block, and so do the shares inside a group, the oldest transaction first.
+ * The group and the share that waited longest for a place in a block begin with one transaction of any size, so that
+ * each gets a turn even if a block has no space for all.
  */
 import { assert, toHex } from '../../base/index.ts'
 import type { Transaction } from '../../ledger/index.ts'
 import { ROOM_SHARE } from '../limits.ts'
 import type { PoolEntry } from './entry.ts'
+import { inFairOrder } from './fair-order.ts'
 import { Line, type Link } from './line.ts'
 
 /** Returns the key of the administrator who drafted an election. */
 export type AdministratorOf = (uuid: string) => Uint8Array | undefined
+
+/** Whether a ballot must wait for the next minute. */
+export type IsEarly = (entry: PoolEntry) => boolean
+
+/** How the shares take turns. By default each turn is one transaction, and all transactions get one. */
+export interface TurnRules {
+  readonly costOf?: (entry: PoolEntry) => number
+  /** Whether the share gets no turn for this transaction and its later ones. */
+  readonly ends?: (entry: PoolEntry) => boolean
+  /** Whether a transaction gets a turn. If not, it costs its share nothing. */
+  readonly wants?: (entry: PoolEntry) => boolean
+}
 
 /** A number of transactions, and their bytes. */
 export interface Space {
@@ -67,8 +80,10 @@ export class PoolShares {
   /** Their groups, in the order of their turns. */
   readonly #groups = new Map<string, Group>()
   readonly #administratorOf: AdministratorOf
+  readonly #isEarly: IsEarly
 
-  constructor(administratorOf: AdministratorOf) {
+  constructor(administratorOf: AdministratorOf, isEarly: IsEarly = () => false) {
+    this.#isEarly = isEarly
     this.#administratorOf = administratorOf
   }
 
@@ -112,30 +127,45 @@ export class PoolShares {
   /**
    * Moves a share to the end of the order if its oldest transaction has had its turn, and a group if its first share
    * has. Smaller transactions that only filled a block's rest must not push back a large one that did not fit. Call it
-   * before the transactions are removed.
+   * before the transactions are removed. Early ballots do not count, or their share could stay first for good.
    */
   served(ids: ReadonlySet<string>): void {
     for (const group of [...this.#groups.values()]) {
       const shares = [...group.shares]
-      const served = shares.filter(({ waiting }) => ids.has(waiting.first!.value.id))
+      const served = shares.filter((share) => {
+        const oldest = this.#oldestOf(share)
+        return oldest === undefined || ids.has(oldest.id)
+      })
       for (const share of served) if (group.shares.delete(share)) group.shares.add(share)
       if (served[0] === shares[0] && this.#groups.delete(group.name)) this.#groups.set(group.name, group)
     }
   }
 
-  /** All transactions that wait for a block, in turns of the groups. */
-  *inTurn(): Generator<PoolEntry> {
-    const turns = [...this.#groups.values()].map(({ shares }) => ({
-      links: [...shares].flatMap(({ waiting }) => waiting.first ?? []),
-      next: 0,
-    }))
-    // The loop also reaches the turns that it adds.
-    for (const turn of turns) {
-      const { value, after } = turn.links[turn.next++]!
-      yield value
-      if (after !== undefined) turn.links.push(after)
-      if (turn.next < turn.links.length) turns.push(turn)
+  /** The transactions that wait for a block, without early ballots, in turns of the groups and their shares. */
+  inTurn(rules: TurnRules = {}): Generator<PoolEntry> {
+    const groups = [...this.#groups.values()].map(({ shares }) => [...shares])
+    const first = groups[0]?.[0]
+    const fairness = { costOf: rules.costOf ?? (() => 1), lead: first && this.#oldestOf(first) }
+    const lines = groups.map((shares) => shares.map((share) => this.#lineOf(share, rules)))
+    return inFairOrder(
+      lines.map((ofGroup) => inFairOrder(ofGroup, fairness)),
+      fairness,
+    )
+  }
+
+  *#lineOf({ waiting }: Share, { ends, wants }: TurnRules): Generator<PoolEntry> {
+    for (let link = waiting.first; link !== undefined; link = link.after) {
+      const { value } = link
+      if (ends?.(value) === true) return
+      if (wants?.(value) !== false && !this.#isEarly(value)) yield value
     }
+  }
+
+  /** The oldest transaction of a share that is not an early ballot. */
+  #oldestOf({ waiting }: Share): PoolEntry | undefined {
+    let link = waiting.first
+    while (link !== undefined && this.#isEarly(link.value)) link = link.after
+    return link?.value
   }
 
   #newShare(name: string, groupName: string): Share {

@@ -5,7 +5,7 @@ import { MAX_VERIFIER_JOBS, VALIDATORS_RESERVE } from '../limits.ts'
 import { Arrivals, type Sender } from './arrivals.ts'
 import { isAboutValidators, type PoolEntry } from './entry.ts'
 import type { Link } from './line.ts'
-import { type AdministratorOf, PoolShares } from './shares.ts'
+import { type AdministratorOf, type IsEarly, PoolShares } from './shares.ts'
 import { Slots } from './slots.ts'
 
 export type PoolLimits = Readonly<
@@ -19,8 +19,8 @@ export class PoolSpace {
   readonly limits: PoolLimits
   readonly #waiting = { count: 0, bytes: 0, ballots: 0 }
 
-  constructor(limits: PoolLimits, administratorOf: AdministratorOf) {
-    this.shares = new PoolShares(administratorOf)
+  constructor(limits: PoolLimits, administratorOf: AdministratorOf, isEarly: IsEarly) {
+    this.shares = new PoolShares(administratorOf, isEarly)
     this.limits = limits
   }
 

@@ -79,6 +79,19 @@ describe('the shares of a pool', () => {
     assert.equal([...shares.inTurn()][0], large)
   })
 
+  it('T10 do not keep the first place for a transaction that must wait', () => {
+    const [early, later] = [anEntry(uuid, 1), anEntry(uuid, 2)]
+    const shares = new PoolShares(keyOf, (entry) => entry === early)
+    shares.add(early)
+    const taken = shares.add(later)
+    shares.add(anEntry(uuid, 3))
+    const large = aTrusteesEntry(uuid, 'honest')
+    shares.add(large)
+    shares.served(new Set([later.id]))
+    shares.remove(taken)
+    assert.equal([...shares.inTurn({ costOf: (entry) => (entry === large ? 100 : 1) })][0], large)
+  })
+
   it('have no place any more when nothing of theirs is left', () => {
     const shares = new PoolShares(keyOf)
     const entry = anEntry(uuid, 1)

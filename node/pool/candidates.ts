@@ -1,0 +1,62 @@
+/**
+ * Chooses the pool's transactions for the next block. The shares (`shares.ts`) divide the block's bytes equally, and
+ * what one leaves goes to the others. A transaction counts against its share even if the ledger then rejects it.
+ */
+import { blockRoom } from '../../ledger/index.ts'
+import type { PoolEntry, Slot } from './entry.ts'
+import type { PoolSpace } from './space.ts'
+
+const NO_BYTES: Uint8Array = new Uint8Array(0)
+
+/**
+ * Returns transactions up to a number and a total size, and after them spare ones that the block can take in place of
+ * rejected ones. Of a voter's ballots only the oldest is among them, because a block sorts its ballots by id and may
+ * refuse the last of them as too many.
+ */
+export function candidatesOf(
+  space: PoolSpace,
+  maxTransactions: number,
+  maxBytes: number,
+): readonly PoolEntry[] {
+  const { shares, slots } = space
+  const { withPoints, spares } = dividePoints(space)
+  const voters = new Set<Slot | undefined>()
+  const isFirstOfVoter = (entry: PoolEntry): boolean => {
+    if (!slots.isShared(entry)) return true
+    if (voters.has(entry.slot)) return false
+    voters.add(entry.slot)
+    return true
+  }
+  // Small transactions use up the block's number before its bytes.
+  const leastCost = Math.floor(maxBytes / maxTransactions)
+  const chosen: PoolEntry[] = []
+  let left = maxBytes
+  const inTurn = shares.inTurn({
+    costOf: ({ bytes }) => Math.max(leastCost, bytes.length),
+    ends: ({ bytes }) => bytes.length > left,
+    wants: (entry) => (entry.transaction.kind === 'ballot' ? isFirstOfVoter(entry) : withPoints.has(entry)),
+  })
+  for (const entry of inTurn) {
+    if (chosen.length >= maxTransactions) break
+    if (entry.bytes.length > left) continue
+    chosen.push(entry)
+    left -= entry.bytes.length
+  }
+  return chosen.concat(spares.slice(0, maxTransactions - chosen.length))
+}
+
+/** Gives the block's points to the shares, for one transaction at a time. Ballots need no points. */
+function dividePoints({ shares, waiting }: PoolSpace): {
+  readonly withPoints: ReadonlySet<PoolEntry>
+  readonly spares: readonly PoolEntry[]
+} {
+  const withPoints = new Set<PoolEntry>()
+  const spares: PoolEntry[] = []
+  if (waiting.count === waiting.ballots) return { withPoints, spares }
+  const [room, spareRoom] = [blockRoom(), blockRoom()]
+  for (const entry of shares.inTurn({ ends: ({ transaction }) => transaction.kind === 'ballot' })) {
+    if (room.takes(entry.transaction, NO_BYTES)) withPoints.add(entry)
+    else if (spareRoom.takes(entry.transaction, entry.bytes)) spares.push(entry)
+  }
+  return { withPoints, spares }
+}

@@ -1,0 +1,51 @@
+/**
+ * Merges lines so that each gets the same part of a resource, whatever the sizes of its values (fair queueing: Demers,
+ * Keshav and Shenker, 1989). The next value comes from the line that will have used least with it.
+ */
+
+export interface Fairness<T> {
+  costOf(value: T): number
+  /** Goes first whatever it costs, if it is the first of its line. Otherwise a large value might never get a turn. */
+  readonly lead: T | undefined
+}
+
+interface Turn<T> {
+  readonly line: Iterator<T>
+  readonly value: T
+  /** The cost of the line's values up to and including this one. */
+  readonly used: number
+  readonly rank: number
+}
+
+/** Returns the values of all lines. Lines that have used the same keep their order. Reads one value ahead in each. */
+export function inFairOrder<T>(lines: readonly Generator<T>[], fairness: Fairness<T>): Generator<T> {
+  return lines.length === 1 ? lines[0]! : merged(lines, fairness)
+}
+
+function* merged<T>(lines: readonly Iterator<T>[], { costOf, lead }: Fairness<T>): Generator<T> {
+  const nextOf = (line: Iterator<T>, before: number): Turn<T> | undefined => {
+    const { done, value } = line.next()
+    if (done === true) return undefined
+    const used = before + costOf(value)
+    return { line, value, used, rank: value === lead ? 0 : used }
+  }
+  // The next turn is the last in this list.
+  const turns = lines.flatMap((line) => nextOf(line, 0) ?? [])
+  turns.sort((a, b) => a.rank - b.rank).reverse()
+  for (let turn = turns.pop(); turn !== undefined; turn = turns.pop()) {
+    yield turn.value
+    const next = nextOf(turn.line, turn.used)
+    if (next !== undefined) turns.splice(placeOf(next.rank, turns), 0, next)
+  }
+}
+
+/** Returns the number of turns with a higher rank, in a list that begins with the highest. */
+function placeOf(rank: number, turns: readonly Turn<unknown>[]): number {
+  let [from, to] = [0, turns.length]
+  while (from < to) {
+    const middle = (from + to) >>> 1
+    if (turns[middle]!.rank > rank) from = middle + 1
+    else to = middle
+  }
+  return from
+}

@@ -1,0 +1,130 @@
+/** One party tries to take the bytes of a block from the others with large transactions. */
+import { strict as assert } from 'node:assert'
+import { createUuid } from '../../../election/index.ts'
+import {
+  choiceElectionOf,
+  type Decoded,
+  type ElectionDraft,
+  electionRecord,
+  encodeTransaction,
+  MAX_BLOCK_BYTES,
+  MAX_BLOCK_TRANSACTIONS,
+  type Transaction,
+} from '../../../ledger/index.ts'
+import {
+  aBallot,
+  aDraft,
+  aGenesis,
+  aPreparation,
+  aRoll,
+  cast,
+  GENESIS_TIME,
+  keyOf,
+  seededRandom,
+  signed,
+} from '../../support/ledger-builders.ts'
+import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../support/node-chain.ts'
+
+const VOTERS = 12
+const LATER = { opensAt: GENESIS_TIME + 3_600_000, closesAt: GENESIS_TIME + 7_200_000 }
+
+const uuidOf = (seed: string): string => createUuid(seededRandom(seed))
+
+function questionsOf(count: number, length: number): ElectionDraft['questions'] {
+  const answers = Array.from({ length: count }, (_, i) => `${i}`.padEnd(length, 'x'))
+  return [{ question: 'Which?', answers, min: 0, max: 1, blank: false }]
+}
+
+/** A draft of about so many kilobytes. */
+function aLargeDraft(on: NodeChain, kilobytes: number, changes: Partial<ElectionDraft>, by = 1): Transaction {
+  const draft = aDraft({ ...LATER, questions: questionsOf(kilobytes, 1020), ...changes })
+  const name = `administrator ${by}`
+  return signed(on.networkId, { kind: 'draft', draft, administrator: keyOf(name) }, name)
+}
+
+async function offer(on: NodeChain, transaction: Transaction): Promise<void> {
+  assert.equal((await on.pool.add(encodeTransaction(transaction), 'peer', false)).code, 'accepted')
+}
+
+/** Offers the ballots of all voters. Returns the size of one. */
+async function vote(on: NodeChain, uuid: string): Promise<number> {
+  const ballots = Array.from({ length: VOTERS }, (_, voter) => ballotOn(on, uuid, voter))
+  for (const { transaction } of ballots) await offer(on, transaction)
+  return ballots[0]!.bytes.length
+}
+
+async function nextBlock(on: NodeChain, maxBytes: number): Promise<readonly Decoded[]> {
+  const candidates = on.pool.candidates(MAX_BLOCK_TRANSACTIONS, maxBytes)
+  const { block, rejected } = await on.chain.build(candidates, on.chain.state().head.time + 1)
+  on.pool.drop(rejected)
+  await on.extend(block.transactions.map(({ transaction }) => transaction))
+  return block.transactions
+}
+
+function ballotsIn(block: readonly Decoded[], uuid: string): number {
+  return block.filter(({ transaction }) => transaction.kind === 'ballot' && transaction.ballot.uuid === uuid)
+    .length
+}
+
+describe("a block's bytes", () => {
+  for (const [what, seedOf] of [
+    ['one uuid', () => 'same'],
+    ['different uuids', (i: number) => `draft ${i}`],
+  ] as const)
+    it(`are not taken from ballots by large drafts with ${what}`, async () => {
+      const on = await aNodeChain()
+      const { uuid } = await openElectionOn(on, VOTERS)
+      await vote(on, uuid)
+      for (let i = 0; i < 18; i++)
+        await offer(on, aLargeDraft(on, 127, { uuid: uuidOf(seedOf(i)), name: `Draft ${i}` }))
+      const block = await nextBlock(on, MAX_BLOCK_BYTES)
+      assert.equal(ballotsIn(block, uuid), VOTERS)
+      assert.ok(block.length > VOTERS)
+    })
+
+  it('are not taken from the ballots of one election by the large ballots of another', async () => {
+    const on = await aNodeChain()
+    const [small, large] = [aDraft(), aDraft({ uuid: uuidOf('large'), questions: questionsOf(24, 2) })]
+    for (const draft of [small, large]) {
+      const prepared = aPreparation(on.networkId, draft, aRoll(VOTERS))
+      await on.extend([prepared.draft])
+      await on.extend([...prepared.keys, ...prepared.chunks, ...prepared.signatures])
+    }
+    await on.extend([], small.opensAt)
+    const election = choiceElectionOf(electionRecord(on.chain.state(), large.uuid)!)!
+    for (let voter = 0; voter < 5; voter++) await offer(on, cast(aBallot(election, voter)))
+    const block = await nextBlock(on, 2 * VOTERS * (await vote(on, small.uuid)))
+    assert.equal(ballotsIn(block, small.uuid), VOTERS)
+    assert.ok(ballotsIn(block, large.uuid) > 0)
+  })
+
+  it('go to ballots and to one large draft at a time, if several administrators send them', async () => {
+    const on = await aNodeChain({ genesis: aGenesis({ administrators: 3 }) })
+    const { uuid } = await openElectionOn(on, VOTERS)
+    for (const by of [1, 2, 3]) await offer(on, aLargeDraft(on, 20, { uuid: uuidOf(`of ${by}`) }, by))
+    await vote(on, uuid)
+    const block = await nextBlock(on, 44_000)
+    assert.deepEqual([ballotsIn(block, uuid), block.length], [VOTERS, VOTERS + 1])
+  })
+
+  it('go to a transaction that is larger than its part in the next block, although ballots still wait', async () => {
+    const on = await aNodeChain()
+    const { uuid } = await openElectionOn(on, VOTERS)
+    const maxBytes = 5 * (await vote(on, uuid))
+    const draft = aLargeDraft(on, Math.floor(maxBytes / 1024) - 1, { uuid: uuidOf('large') })
+    await offer(on, draft)
+    assert.ok(encodeTransaction(draft).length > 0.6 * maxBytes)
+    const kinds = async () => (await nextBlock(on, maxBytes)).map(({ transaction }) => transaction.kind)
+    const [first, second] = [await kinds(), await kinds()]
+    assert.ok([...first, ...second].includes('draft'))
+    assert.ok(on.pool.ballots > 0)
+  })
+
+  it('go to smaller transactions after one that does not fit', async () => {
+    const on = await aNodeChain()
+    const { uuid } = await openElectionOn(on, VOTERS)
+    for (const seed of ['first', 'second']) await offer(on, aLargeDraft(on, 20, { uuid: uuidOf(seed) }))
+    await vote(on, uuid)
+    assert.equal(ballotsIn(await nextBlock(on, 40_000), uuid), VOTERS)
+  })
+})

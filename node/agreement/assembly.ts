@@ -2,9 +2,10 @@
  * Completes blocks that arrived by reference, with only the ids of their transactions. The transactions come from the pool, from the blocks of the current
  * height, and from peers that are asked by id.
  *
- * A peer forwards a block only after it has completed the block itself. So the sender has all transactions and is asked first, and other peers are asked if
- * it is slow. If no peer has the transactions, the node drops the block, and its round passes. Limits hold for the number of such blocks, in all and for each
- * peer, and for bytes, peers and time.
+ * A peer forwards a block only after it has completed the block itself. So the sender has all transactions and is asked
+ * first. If it is slow, other peers are asked, and each later sender of the block. If no peer has the transactions, the
+ * node drops the block, and its round passes. Limits hold for the number of such blocks, in all and for each peer, and
+ * for bytes, peers and time.
  */
 import { setMaxListeners } from 'node:events'
 import { fromHex, RecentMap } from '../../base/index.ts'
@@ -57,12 +58,16 @@ export class Assembly {
     const { id, items } = block
     const missing = missingFrom(block, this.#dependencies.find)
     const known = this.#recent.get(id)
-    if (known !== undefined && (known.isWhole || missing.size > 0) && haveSameItems(known.items, items))
+    if (known !== undefined && (known.isWhole || missing.size > 0) && haveSameItems(known.items, items)) {
+      known.senders.add(from)
       return known.whole
-    const completion: Completion = { items, whole: this.#complete(block, missing, from), isWhole: false }
+    }
+    const senders = new Set([from])
+    const whole = this.#complete(block, missing, from, senders)
+    const completion: Completion = { items, senders, whole, isWhole: false }
     this.#recent.set(id, completion)
-    const settle = (whole?: WholeBlock | false): void => {
-      if (whole) completion.isWhole = true
+    const settle = (result?: WholeBlock | false): void => {
+      if (result) completion.isWhole = true
       else if (this.#recent.get(id) === completion) this.#recent.delete(id)
     }
     completion.whole.then(settle, () => settle())
@@ -73,6 +78,7 @@ export class Assembly {
     block: ReferringBlock,
     missing: ReadonlySet<string>,
     from: PeerName,
+    senders: ReadonlySet<PeerName>,
   ): Promise<WholeBlock | false | undefined> {
     const { find, logger } = this.#dependencies
     if (missing.size === 0) {
@@ -83,13 +89,15 @@ export class Assembly {
     if (isFull || this.#underWay >= MAX_ASSEMBLIES) return undefined
     this.#count(from, 1)
     try {
-      const fetched = await this.#fetch(missing, new Map(this.#partly.get(block.id)), from)
+      const earlier = [...(this.#partly.get(block.id) ?? [])].filter(([id]) => missing.has(id))
+      const fetched = await this.#fetch(missing, new Map(earlier), from, senders)
       const all = (id: string): Decoded | undefined => fetched.get(id) ?? find(id)
       const isWhole = missingFrom(block, all).size === 0
       const whole = isWhole ? resolve(block, all) : undefined
       const counts = { height: block.header.height, missing: missing.size, fetched: fetched.size }
       logger.debug('the transactions of a block are fetched', counts)
-      if (isWhole) this.#partly.delete(block.id)
+      const size = [...fetched.values()].reduce((sum, { bytes }) => sum + bytes.length, 0)
+      if (isWhole || size > MAX_BLOCK_BYTES) this.#partly.delete(block.id)
       else this.#partly.set(block.id, fetched)
       return whole?.ok === true ? whole.value : undefined
     } finally {
@@ -116,16 +124,20 @@ export class Assembly {
     else this.#ofPeer.set(from, ofPeer)
   }
 
-  /** Adds to `fetched` what is missing. */
+  /** Adds to `fetched` what is missing. `senders` grows meanwhile. */
   async #fetch(
     missing: ReadonlySet<string>,
     fetched: Map<string, Decoded>,
     from: PeerName,
+    senders: ReadonlySet<PeerName>,
   ): Promise<ReadonlyMap<string, Decoded>> {
     const { clock, nodes } = this.#dependencies
     const over = linkedTo(this.#stopping.signal)
     const timer = clock.setTimer(ASSEMBLY_TIMEOUT_MS, over.abort)
+    const asked = new Set<PeerName>()
+    const isNew = (peer: PeerName): boolean => !asked.has(peer)
     const ask = async (peer: PeerName): Promise<void> => {
+      asked.add(peer)
       await this.#ask(peer, missing, fetched, over.signal)
       if (fetched.size === missing.size) over.abort()
     }
@@ -136,11 +148,16 @@ export class Assembly {
       const patienceMs = Math.min(usualMs, ASSEMBLY_TIMEOUT_MS / 2)
       await Promise.race([first, sleep(clock, patienceMs, over.signal)])
       if (over.signal.aborted) return fetched
-      const others = nodes().filter((peer) => peer !== from)
-      await Promise.race([
-        Promise.all([first, ...others.slice(0, ASSEMBLY_HEDGE_PEERS).map(ask)]),
-        aborted(over.signal),
-      ])
+      const others = [...new Set([...senders, ...nodes()])].filter(isNew)
+      const asking = [first, ...others.slice(0, ASSEMBLY_HEDGE_PEERS).map(ask)]
+      // Further senders are asked one at a time, because each may answer with a whole block.
+      while (!over.signal.aborted) {
+        const pause = sleep(clock, ASSEMBLY_HEDGE_MS, over.signal)
+        const haveEnded = await Promise.race([Promise.all(asking).then(() => true), pause])
+        const next = [...senders].find(isNew)
+        if (over.signal.aborted || (haveEnded === true && next === undefined)) break
+        if (next !== undefined) asking.push(ask(next))
+      }
       return fetched
     } finally {
       timer.cancel()
@@ -180,6 +197,8 @@ export class Assembly {
 
 interface Completion {
   readonly items: ReferringBlock['items']
+  /** The peers that have sent the block with these items. */
+  readonly senders: Set<PeerName>
   readonly whole: Promise<WholeBlock | false | undefined>
   isWhole: boolean
 }
@@ -189,11 +208,4 @@ function haveSameItems(a: ReferringBlock['items'], b: ReferringBlock['items']): 
   const idOf = (item: Decoded | string | undefined): string | undefined =>
     typeof item === 'string' ? item : item?.id
   return a.length === b.length && a.every((item, index) => idOf(item) === idOf(b[index]))
-}
-
-function aborted(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve()
-    else signal.addEventListener('abort', () => resolve(), { once: true })
-  })
 }

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { fromHex, toHex, unwrap } from '../../../../base/index.ts'
-import type { Decoded, ReferringBlock } from '../../../../ledger/index.ts'
+import { type Decoded, identified, type ReferringBlock } from '../../../../ledger/index.ts'
 import { decodeIds } from '../../../../network/index.ts'
 import { Assembly } from '../../../../node/agreement/assembly.ts'
 import { SILENT } from '../../../../node/index.ts'
@@ -11,6 +11,7 @@ import {
   MAX_ASSEMBLIES_PER_PEER,
 } from '../../../../node/limits.ts'
 import { offeredAnswer } from '../../../../node/peers/offered-answer.ts'
+import { aDraft, aPreparation, aRoll } from '../../../support/ledger-builders.ts'
 import { createManualClock, type ManualClock } from '../../../support/manual-clock.ts'
 import { createMemoryHub } from '../../../support/memory-hub.ts'
 import { aBlockOfBallots } from '../../../support/referring-blocks.ts'
@@ -188,6 +189,48 @@ describe('the assembly of blocks', () => {
     assert.deepEqual(await assembly.complete(referring, 'other'), whole)
     assert.deepEqual(asked, [[second!.id]])
   })
+
+  it('does not count what it fetched earlier and misses no longer', async () => {
+    let here = without(first!, second!)
+    const { assembly, peer } = await aStage((id) => here(id))
+    await peer('bearer', async function* () {
+      yield first!.bytes
+    })
+    assert.equal(await assembly.complete(referring, 'bearer'), undefined)
+    here = without(second!)
+    await peer('other', honest)
+    assert.deepEqual(await assembly.complete(referring, 'bearer'), whole)
+  })
+
+  it('keeps nothing of a block whose transactions are larger than a block', async () => {
+    const answers = Array<string>(120).fill('x'.repeat(1000))
+    const questions = [{ question: 'Which?', answers, min: 0, max: 1, blank: false }]
+    const large = Array.from({ length: 10 }, (_, i) =>
+      identified(aPreparation(new Uint8Array(32), aDraft({ name: `${i}`, questions }), aRoll(1)).draft),
+    )
+    const { assembly, peer } = await aStage(() => undefined)
+    const asked = await peer('bearer', async function* (ids) {
+      yield large.find(({ id }) => id === ids[0])!.bytes
+    })
+    const block = { ...referring, items: large.map(({ id }) => id) }
+    for (const _ of large) await assembly.complete(block, 'bearer')
+    assert.deepEqual(
+      asked.map(({ length }) => length),
+      [10, 9, 8, 7, 6, 5, 4, 3, 2, 10],
+    )
+  })
+
+  for (const afterMs of [0, ASSEMBLY_TIMEOUT_MS / 2])
+    it(`asks a peer that sends the same block ${afterMs} ms after a silent one`, async () => {
+      const { assembly, clock, peer } = await aStage(without(first!))
+      for (const name of ['bearer', 'a', 'b', 'c']) await peer(name, hanging)
+      await peer('later', honest)
+      const completing = assembly.complete(referring, 'bearer')
+      await clock.advance(afterMs)
+      const joined = assembly.complete(referring, 'later')
+      await clock.advance(ASSEMBLY_TIMEOUT_MS)
+      assert.deepEqual(await Promise.all([completing, joined]), [whole, whole])
+    })
 
   it('gives up in time when nobody answers, and keeps nothing', async () => {
     const { assembly, clock, peer } = await aStage(without(first!))

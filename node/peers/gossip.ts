@@ -46,6 +46,7 @@ async function receiveTransactions(pool: Pool, from: PeerName, payload: Uint8Arr
   )
   // An honest node forwards a batch for one good transaction, and may not have verified the others. So only a batch
   // without any good one is held against its sender. Otherwise a stranger could make honest nodes refuse each other.
+  // The good one may be known here already, so a known transaction counts as good.
   if (bad.length > 0) return bad.length === outcomes.length ? 'reject' : 'ignore'
   return outcomes.some(({ code }) => code === 'accepted') ? 'accept' : 'ignore'
 }

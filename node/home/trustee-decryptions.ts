@@ -1,12 +1,13 @@
 /**
- * Records what the trustee of a home has decrypted and what its operator allows, in small files in the home's folder `trustee/`. The daemon and
- * `psephos trustee run` share them.
+ * Records what the trustee of a home has decrypted and what its operator allows, in small files in the home's folder
+ * `trustee/`. The daemon and `psephos trustee run` share them.
  *
  *     decrypted.json   which tally was decrypted for which election. Written and synced before a partial decryption is sent, and included in backups.
  *                      A trustee that loses it could be made to decrypt a second tally, and the difference of two tallies can reveal a single ballot. It
  *                      also has the tickets of voters on paper that were opened, because the difference of two batches can reveal a single voter.
- *     ceremonies/      the draft of each election, and the steps of its key ceremony that the trustee has answered. Written and synced before an answer
- *                      is sent, and included in backups. The elections are spread over 256 files, because each answer writes one file again.
+ *     ceremonies/      the draft of each election, and the steps of its key ceremony that the trustee has answered.
+ *                      Written and synced before an answer is sent, and included in backups. The elections are spread
+ *                      over 256 files, because each answer writes one file again.
  *     waiting.json     decryptions that wait for the operator. `psephos trustee allow` reads them here, because another process holds the database's lock.
  *     allowed.json     decryptions that the operator has allowed
  *
@@ -27,7 +28,10 @@ export interface DecryptionOf {
   readonly election: string
   /** The trustee's public key in hexadecimal. */
   readonly trustee: string
-  /** `tickets`: batches of tickets of voters who voted on paper. `ceremony`: a step that waits for the operator. Later protocol versions may add kinds. */
+  /**
+   * `tickets`: batches of tickets of voters who voted on paper. `ceremony`: a step that waits for the operator. Later
+   * protocol versions may add kinds.
+   */
   readonly kind: 'tally' | 'tickets' | 'ceremony'
 }
 
@@ -53,7 +57,10 @@ export interface WaitingDecryption extends Omit<Decryption, 'at'> {
   readonly name: string
   /** ISO 8601. Empty for a ceremony. */
   readonly closedAt: string
-  /** `few-voters`: fewer than the settings require. `restored`: this home was restored after the closing. `earlier-release`: it began the ceremony. */
+  /**
+   * `few-voters`: fewer than the settings require. `restored`: this home was restored after the closing.
+   * `earlier-release`: it began the ceremony.
+   */
   readonly reason: 'few-voters' | 'restored' | 'earlier-release'
 }
 

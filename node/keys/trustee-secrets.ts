@@ -77,7 +77,9 @@ export function ceremonyPolynomial(
   return Array.from({ length: threshold }, (_, k) => deriveScalar(seed, `${domain}|${k}`))
 }
 
-/** The number of the file, 0 to 255, that records an election's ceremony. It is secret, so drafts cannot fill one file. */
+/**
+ * The number of the file, 0 to 255, that records an election's ceremony. It is secret, so drafts cannot fill one file.
+ */
 export function recordNumber(seed: Uint8Array, uuid: string): number {
   return deriveBytes(seed, `psephos/trustee/record/1|${uuid}`, 1)[0]!
 }

@@ -240,7 +240,10 @@ class Part {
     return share.value
   }
 
-  /** Whether the dealer signed this dealing for these members. A complaint opens a share, so a quorum's word is not enough. */
+  /**
+   * Whether the dealer signed this dealing for these members. A complaint opens a share, so a quorum's word is not
+   * enough.
+   */
   #isDealers({ dealer, dealt }: BadShare): boolean {
     const { draft } = this.#record
     const { members, attempt } = this.#ceremony

@@ -66,7 +66,10 @@ export class Answers {
     return await this.note(election.record)
   }
 
-  /** Records an answer to a step of a ceremony, and returns it if it may be sent. Undefined if it waits for the operator. */
+  /**
+   * Records an answer to a step of a ceremony, and returns it if it may be sent. Undefined if it waits for the
+   * operator.
+   */
   async release(duty: Duty, election: ElectionWithCeremony, answer: Transaction): Promise<Act | undefined> {
     const { record, ceremony } = election
     const isComplaint = answer.kind === 'ceremonyComplaint'

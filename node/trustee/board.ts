@@ -23,14 +23,19 @@ export interface OpenBatch {
   readonly election: ElectionRecord
   readonly batch: TicketBatch
   readonly exchange: ElectionWithCeremony
-  /** Whether the exchange counts for the election. Before protocol version 4, the ledger also takes tickets of others. */
+  /**
+   * Whether the exchange counts for the election. Before protocol version 4, the ledger also takes tickets of others.
+   */
   readonly isCounting: boolean
 }
 
 export interface TrusteeBoard {
   /** The finalised elections in which this trustee may have a duty. */
   elections(): Promise<readonly ElectionWithCeremony[]>
-  /** The trustee's other elections whose ceremony is over, as `elections` has read them last. Not needed if `isExecuted`. */
+  /**
+   * The trustee's other elections whose ceremony is over, as `elections` has read them last. Not needed if
+   * `isExecuted`.
+   */
   resting?(): readonly ElectionRecord[]
   /** Whether this machine has executed the chain, so that a quorum cannot show it a made-up state. */
   readonly isExecuted?: boolean

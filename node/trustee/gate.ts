@@ -3,11 +3,13 @@
  *
  * 1. The election is closed according to this machine's own clock.
  * 2. This home has never decrypted another tally of the election. The decryption is recorded on disk before a partial decryption is created.
- * 3. The tally is that of the valid ballots on the board: the sum, and the numbers of exactly the ballots that count. If trustees shuffle the ballots, each
- *    shuffle follows from the one before. The {@link TrusteeBoard} checks this itself.
- * 4. At least as many voters voted as the operator's settings require, or the operator has allowed this tally. The operator must also allow it if the
- *    election closed before this home was restored from a backup, because decryptions after the backup are not on record. The operator is asked only
- *    about a checked tally, so that the number of voters in the question is true.
+ * 3. The tally is that of the valid ballots on the board: the sum, and the numbers of exactly the ballots that count.
+ *    If trustees shuffle the ballots, each shuffle follows from the one before. The {@link TrusteeBoard} checks this
+ *    itself.
+ * 4. At least as many voters voted as the operator's settings require, or the operator has allowed this tally. The
+ *    operator must also allow it if the election closed before this home was restored from a backup, because
+ *    decryptions after the backup are not on record. The operator is asked only about a checked tally, so that the
+ *    number of voters in the question is true.
  *
  * A trustee that waits logs the reason once.
  */
@@ -227,7 +229,8 @@ export class DecryptionGate {
 }
 
 const CEREMONY_TEXT =
-  'trustee: an earlier release began this key ceremony and may have finished it; waits until the operator allows it to go on'
+  'trustee: an earlier release began this key ceremony and may have finished it; ' +
+  'waits until the operator allows it to go on'
 const TICKETS_TEXT =
   'trustee: this home was restored after the exchange and may have opened other tickets; waits until the operator allows it to strike off voters who voted on paper'
 const WAITING_TEXTS = {

@@ -16,7 +16,9 @@ import { draftHash } from './views.ts'
 
 export interface AttemptSecrets {
   readonly keys: CeremonyKeys
-  /** The secret whose public points the trustee commits to: a mandatory trustee's private key, or a member's polynomial. */
+  /**
+   * The secret whose public points the trustee commits to: a mandatory trustee's private key, or a member's polynomial.
+   */
   readonly secret: readonly bigint[]
   /** Which of the two an earlier release made. They are not bound to the draft (`answers.ts`). */
   readonly isEarlier: { readonly keys: boolean; readonly secret: boolean }

@@ -54,7 +54,10 @@ export class TallyChecks {
     }
   }
 
-  /** The present ciphertexts of the mixnet, once tally and shuffles were found to be correct. Starts the check if necessary. */
+  /**
+   * The present ciphertexts of the mixnet, once tally and shuffles were found to be correct. Starts the check if
+   * necessary.
+   */
   rows(election: ElectionWithCeremony): MixedRows | undefined {
     if (this.#isStopped) return undefined
     const { uuid } = election.record.draft

@@ -1,6 +1,7 @@
 /**
- * A trustee's part in opening tickets of voters who voted on paper (`ledger/ticket-batches.ts`). It acts only under the drafts that it knows
- * (`answers.ts`). It shuffles any batch of them, and decrypts one only if all of these conditions hold (T22):
+ * A trustee's part in opening tickets of voters who voted on paper (`ledger/ticket-batches.ts`). It acts only under the
+ * drafts that it knows (`answers.ts`). It shuffles any batch of them, and decrypts one only if all of these conditions
+ * hold (T22):
  *
  * 1. As many registrars of the election have signed for each ticket as must sign its roll, the ciphertexts are those of the tickets' own ballots, and each shuffle
  *    follows from the one before. The trustee checks this itself on what they have signed (`ledger/ticket-evidence.ts`).

@@ -1,8 +1,8 @@
 /**
  * Runs a trustee, in a validator's daemon or alone (`psephos trustee run`). For each election whose draft names its key, it takes part in the key ceremony that
  * a quorum certified (T24). After the closing it shuffles rankings and grades in its turn, and publishes its partial decryption if `gate.ts` allows it (T22).
- * It also opens the tickets of voters who voted on paper (`tickets.ts`). After a restart it repeats everything that is not final yet (T23). It answers
- * each step only once, and under one draft (`answers.ts`).
+ * It also opens the tickets of voters who voted on paper (`tickets.ts`). After a restart it repeats everything that is
+ * not final yet (T23). It answers each step only once, and under one draft (`answers.ts`).
  */
 import { AssertionFailure, ok, refuse, toHex } from '../../base/index.ts'
 import type { ElectionWithCeremony } from '../../client/index.ts'

@@ -16,7 +16,9 @@ import type { Duty } from './duty.ts'
 /** The hashes of a draft, by network and administrator. Drafts can be large, and each block asks again. */
 const hashesOf = remembered((_: ElectionDraft) => new Map<string, Uint8Array>())
 
-/** The SHA-256 of the network's id and of the transaction of a draft, with zeros for the signature, which no record has. */
+/**
+ * The SHA-256 of the network's id and of the transaction of a draft, with zeros for the signature, which no record has.
+ */
 export function draftHash(
   networkId: Uint8Array,
   { draft, administrator }: Pick<ElectionRecord, 'draft' | 'administrator'>,

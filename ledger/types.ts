@@ -59,9 +59,7 @@ export interface ElectionDraft {
   readonly closesAt: number
 }
 
-/**
- * There is no phase `closed`, because the block that closes an election also computes its encrypted tally. For `sorting`, see sorting.ts.
- */
+/** There is no phase `closed`, because the block that closes an election also computes its encrypted tally. For `sorting`, see sorting.ts. */
 export type Phase = 'draft' | 'frozen' | 'open' | 'sorting' | 'decrypting' | 'tallied' | 'abandoned'
 
 export interface BlockHeader {
@@ -98,10 +96,7 @@ export type BlockRejectionCode =
   | 'rejected-transaction'
 export type BlockRejection = Refusal<BlockRejectionCode>
 
-/**
- * A roll that a registrar is publishing. Each registrar has at most one, with its newest hash. It is complete when `received` equals
- * `chunks`.
- */
+/** A roll that a registrar is publishing. Each registrar has at most one, with its newest hash. It is complete when `received` equals `chunks`. */
 export interface RollProgress {
   readonly registrar: Uint8Array
   readonly hash: Uint8Array
@@ -117,10 +112,7 @@ export interface RollProgress {
 /** The step that the ceremony waits for; `done` if nothing is missing any more. */
 export type CeremonyStep = 'certificates' | 'commitments' | 'dealings' | 'keys' | 'done'
 
-/**
- * A member was silent or convicted by a complaint, or a mandatory trustee was so late (`late-...`) that no time remained for the other
- * steps.
- */
+/** A member was silent or convicted by a complaint, or a mandatory trustee was so late (`late-...`) that no time remained for the other steps. */
 export type CeremonyFaultKind =
   | 'no-certificate'
   | 'no-commitment'
@@ -187,10 +179,7 @@ export interface Paper {
   readonly strikesRoot: Uint8Array
   /** Number of lists of voters that each registrar has submitted, in the order of the draft. */
   readonly lists: readonly number[]
-  /**
-   * `named` counts the voters that at least one registrar has struck off. `struck` counts those that enough registrars have; only these are
-   * struck off.
-   */
+  /** `named` counts the voters that at least one registrar has struck off. `struck` counts those that enough registrars have; only these are struck off. */
   readonly named: number
   readonly struck: number
   /** Number of voters struck off whose ballot had counted until then. */
@@ -314,10 +303,7 @@ export interface Safeguards {
   readonly agreement?: PaperAgreement
 }
 
-/**
- * One election as the state commits to it. Its `hash_tree_root` is a leaf of the state. It stays small, because it has only the roots of
- * large lists.
- */
+/** One election as the state commits to it. Its `hash_tree_root` is a leaf of the state. It stays small, because it has only the roots of large lists. */
 export interface ElectionRecord {
   readonly draft: ElectionDraft
   readonly administrator: Uint8Array
@@ -353,10 +339,7 @@ export interface ElectionRecord {
   readonly votedWeight: bigint
   /** From `encodeTally`, over the counting ballots. */
   readonly tally?: Uint8Array
-  /**
-   * In order of arrival. `owner` counts the trustees of the Belenios structure from 1. With a mixnet, `decryption` is the hash of the
-   * decryption.
-   */
+  /** In order of arrival. `owner` counts the trustees of the Belenios structure from 1. With a mixnet, `decryption` is the hash of the decryption. */
   readonly decryptions: readonly { readonly owner: number; readonly decryption: Uint8Array }[]
   /** The row of a question for numbers is empty; `mixing` has its votes. */
   readonly result?: Counts
@@ -377,9 +360,7 @@ export interface Change {
   readonly value: Uint8Array | undefined
 }
 
-/**
- * The inputs of an execution besides the state. Pure code cannot read ballots, so the caller first asks `neededBallots` which ones to load.
- */
+/** The inputs of an execution besides the state. Pure code cannot read ballots, so the caller first asks `neededBallots` which ones to load. */
 export interface ExecutionInputs {
   /** Whether this transaction was already verified, by id in hexadecimal. Execution verifies all others itself. */
   readonly isVerified: (ballotId: string) => boolean
@@ -403,9 +384,7 @@ export interface BoardProof {
   readonly position: number
   readonly branch: readonly Uint8Array[]
 }
-/**
- * Proof of a credential's weight on the roll and of the ballot that counts for it (zeros: none; or STRUCK_OFF), under the record's roots.
- */
+/** Proof of a credential's weight on the roll and of the ballot that counts for it (zeros: none; or STRUCK_OFF), under the record's roots. */
 export interface CountingProof {
   readonly entry: RollEntry
   readonly place: number

@@ -64,6 +64,6 @@ async function registers(folder: string): Promise<readonly string[]> {
 async function codes(folder: string): Promise<readonly string[]> {
   return [
     ...(await codesIn(join(folder, 'credentials'))),
-    ...(await named(/^credentials\.(new-|replaced)/)(folder)),
+    ...(await named(/^credentials\.(new|roll)-/)(folder)),
   ]
 }

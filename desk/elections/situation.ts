@@ -20,6 +20,7 @@ import { attendanceUntil } from '../polling/attendance-file.ts'
 import { paperFileOf } from '../polling/paper-file.ts'
 import type { DeskFiles, Situation } from '../tasks/index.ts'
 import { isTried } from '../trial/record.ts'
+import { settleCodes } from '../voters/code-sets.ts'
 import { custodySection } from './custody.ts'
 
 /** An election as its pages see it. */
@@ -49,6 +50,8 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     folder.hasDraft(),
   ])
   if (read.value === undefined && !hasDraft) return undefined
+  const accepted = read.value?.record.roll
+  if (accepted !== undefined) await settleCodes(folder, toHex(accepted.hash))
   const journal = await folder.journal.read()
   const reading = unlessTaken(read, journal)
   const draft = await folder.draft.read()

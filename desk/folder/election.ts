@@ -4,12 +4,13 @@
  *     draft.json            the draft, as `psephos election draft` takes it
  *     voters-1.xlsx ...     the lists of voters, the last one of which counts
  *     credentials/          what `psephos credentials generate` wrote
- *     credentials.replaced/ the earlier codes, while their roll is being replaced
+ *     credentials.roll-HASH the codes of this desk's other rolls, until one roll is accepted
  *     register-HASH.csv     the register of another registrar's roll, as it was compared before the signature
  *     paper.json            the voters on paper, whose lists are in paper-1.xlsx ...
  *     who-voted.xlsx        the list of who has voted, if there is one; attendance.json says why, and until when
  *     journal.json          what these files do not show
  */
+
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -46,6 +47,8 @@ export interface Journal {
   readonly voters?: StoredList | undefined
   /** A list that the clerk has not accepted yet. */
   readonly offered?: Omit<StoredList, 'voters'> | undefined
+  /** The list of each set of codes, by the hash of its roll; see `voters/code-sets.ts`. */
+  readonly codeSets?: Readonly<Record<string, StoredList>> | undefined
   readonly letters?: LetterSettings | undefined
   /** The batches of letters that the clerk has printed, from 1. */
   readonly printed: readonly number[]
@@ -61,11 +64,14 @@ export const LIST_OPTIONS: z.ZodType<VoterOptions> = z
   })
   .partial() as z.ZodType<VoterOptions>
 
+const STORED_LIST = z.object({ file: z.string(), options: LIST_OPTIONS, voters: z.int() })
+
 const JOURNAL = z.looseObject({
   version: z.literal(1),
   isPublishing: z.boolean().default(false),
   publisher: z.string().optional(),
-  voters: z.object({ file: z.string(), options: LIST_OPTIONS, voters: z.int() }).optional(),
+  voters: STORED_LIST.optional(),
+  codeSets: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
   offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
   letters: z.object({ language: z.string(), page: z.string(), contact: z.string() }).optional(),
   printed: z.array(z.int()).default([]),

@@ -130,12 +130,17 @@ export async function signRollFile(
   return withOffice('registrar', options, desk, async (connection, registrar) => {
     const record = await lookUntil(
       async () => orFail(await connection.client.election(uuid)).record,
-      (read) => read.phase === 'abandoned' || standingOf(read, roll) !== undefined,
+      (read) => read.phase === 'abandoned' || read.roll !== undefined || standingOf(read, roll) !== undefined,
     )
     if (record.phase === 'abandoned')
       throw new OfficeError(
         'refused',
         `election ${uuid} was abandoned: ${record.reason ?? 'no reason is given'}; it needs a new draft, and a new roll for that draft`,
+      )
+    if (record.roll !== undefined && standingOf(record, roll) === undefined)
+      throw new OfficeError(
+        'roll-exists',
+        `election ${uuid} has accepted another roll, of ${record.roll.voters} voters, which nobody can change`,
       )
     if (standingOf(record, roll) === undefined)
       throw new OfficeError(

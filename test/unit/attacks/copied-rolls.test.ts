@@ -18,6 +18,8 @@ import {
   type TestChain,
 } from '../../support/ledger-builders.ts'
 
+type AtADesk = Parameters<Parameters<typeof atADesk>[0]>[0]
+
 const CHEAT = 'registrar 2'
 const { uuid } = aDraft()
 
@@ -59,7 +61,9 @@ async function correctTheRoll(chain: TestChain, browser: Browser): Promise<void>
 }
 
 /** Asserts that the desk has the codes of the accepted roll, and no others. */
-async function assertHasCodes(chain: TestChain, folder: string, voters: number): Promise<void> {
+async function assertHasCodes({ chain, browser, folder }: AtADesk, voters: number): Promise<void> {
+  // Sending this form makes the desk read the record afresh.
+  await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
   const { roll } = recordOf(chain, uuid)
   const directory = join(folder, 'elections', uuid)
   const kept = await readRoll(join(directory, 'credentials', 'roll.json'))
@@ -78,12 +82,13 @@ describe("a registrar that publishes a copy of another one's roll", () => {
       copy ??= cheatCopies(chain, batch)
     }
     await atADesk(
-      async ({ chain, browser, folder }) => {
+      async (desk) => {
+        const { chain, browser } = desk
         await correctTheRoll(chain, browser)
         cheatSigns(chain, copy!)
         assert.equal(recordOf(chain, uuid).roll, undefined)
         cheatSigns(chain, recordOf(chain, uuid).rolls[1]!.hash)
-        await assertHasCodes(chain, folder, 4)
+        await assertHasCodes(desk, 4)
       },
       { protocolVersion: 4, sent },
     )
@@ -97,9 +102,29 @@ describe("a registrar that publishes a copy of another one's roll", () => {
         cheatSigns(chain, copy!)
     }
     await atADesk(
-      async ({ chain, browser, folder }) => {
+      async (desk) => {
+        const { chain, browser } = desk
         await correctTheRoll(chain, browser)
-        await assertHasCodes(chain, folder, 3)
+        await assertHasCodes(desk, 3)
+      },
+      { protocolVersion: 4, sent },
+    )
+  })
+
+  it('leaves the desk with the old codes if it publishes them again, and the roll is accepted', async () => {
+    const chunks: Transaction[] = []
+    const sent = (batch: readonly Transaction[]): void => {
+      if (chunks.length === 0) chunks.push(...batch)
+    }
+    await atADesk(
+      async (desk) => {
+        const { chain, browser } = desk
+        await correctTheRoll(chain, browser)
+        const rollHash = cheatCopies(chain, chunks)!
+        cheatSigns(chain, rollHash)
+        const body = { kind: 'rollSignature', uuid, registrar: keyOf('registrar 1'), rollHash } as const
+        extend(chain, [signed(chain.networkId, withStep(recordOf(chain, uuid), body), 'registrar 1')])
+        await assertHasCodes(desk, 3)
       },
       { protocolVersion: 4, sent },
     )

@@ -1,0 +1,77 @@
+/**
+ * The sets of voting codes of a registrar that has replaced its roll. Another registrar can publish an
+ * earlier roll again, so the desk keeps every set until a roll is accepted. One set is in use, in
+ * `credentials/`. The journal has the list of voters for each set.
+ */
+import { rename, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { toHex } from '../../base/index.ts'
+import { exists } from '../../node/home/home.ts'
+import { readRoll } from '../../office/voters/roll.ts'
+import { Turns } from '../../storage/index.ts'
+import type { ElectionFolder, StoredList } from '../folder/election.ts'
+
+/** Digits of a roll's hash in the name of its directory. Paths on Windows must be short. */
+const NAME_DIGITS = 16
+
+/** A page can settle the sets while a replacement is at work. */
+const turns = new Turns()
+
+/** Keeps the codes in `directory` as a set that is not in use yet. `hash` is that of their roll. */
+export function keepCodes(
+  folder: ElectionFolder,
+  directory: string,
+  hash: string,
+  voters: StoredList,
+): Promise<void> {
+  return turns.take(async () => {
+    await noteSet(folder, hash, voters)
+    await rename(directory, directoryOf(folder, hash))
+  })
+}
+
+/** Makes a kept set the one in use, together with its list of voters. */
+export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
+  return turns.take(() => switchTo(folder, hash))
+}
+
+/** Uses the codes of the accepted roll, if the desk has them, and deletes the sets that are not in use. */
+export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promise<void> {
+  return turns.take(async () => {
+    if ((await folder.journal.read()).codeSets === undefined) return
+    await switchTo(folder, acceptedHash)
+    const { codeSets = {} } = await folder.journal.read()
+    for (const hash of Object.keys(codeSets))
+      await rm(directoryOf(folder, hash), { recursive: true, force: true })
+    await folder.journal.change((before) => ({ ...before, codeSets: undefined }))
+  })
+}
+
+/** Does nothing if there is no such set. A call that was interrupted can be repeated. */
+async function switchTo(folder: ElectionFolder, hash: string): Promise<void> {
+  const { codeSets, voters: listInUse } = await folder.journal.read()
+  const voters = codeSets?.[hash]
+  if (voters === undefined) return
+  if (await exists(directoryOf(folder, hash))) {
+    await setAside(folder, listInUse ?? voters)
+    await rename(directoryOf(folder, hash), folder.credentials)
+  }
+  await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
+}
+
+async function setAside(folder: ElectionFolder, voters: StoredList): Promise<void> {
+  const roll = await folder.roll()
+  if (roll === undefined) return
+  const hash = toHex((await readRoll(roll)).hash)
+  await noteSet(folder, hash, voters)
+  await rename(folder.credentials, directoryOf(folder, hash))
+}
+
+/** A set keeps the list with which it was first noted. */
+async function noteSet({ journal }: ElectionFolder, hash: string, voters: StoredList): Promise<void> {
+  await journal.change((before) => ({ ...before, codeSets: { [hash]: voters, ...before.codeSets } }))
+}
+
+function directoryOf({ path }: ElectionFolder, hash: string): string {
+  return join(path, `credentials.roll-${hash.slice(0, NAME_DIGITS)}`)
+}

@@ -25,7 +25,7 @@ export function planOf(seed: number, first?: string): Plan {
   const main = pickTrick(dice, first === undefined ? all : all.filter(({ name }) => name === first))
   const setting = settingFor(TRICKS[main.name]!, dice)
   const tricks = [main]
-  const further = main.role === 'quorum' ? 0 : dice.between(0, MAX_FURTHER_TRICKS)
+  const further = main.role === 'quorum' || setting.hasGroups ? 0 : dice.between(0, MAX_FURTHER_TRICKS)
   for (let i = 0; i < further; i++) {
     const isOpen = ({ name, role }: Played): boolean =>
       role !== 'quorum' &&
@@ -60,6 +60,8 @@ function settingFor(trick: Trick, dice: Dice): Setting {
       trustees: dice.pick(SETS),
       hasPaper: kind === 'paper' || (kind === 'exchanged' && dice.chance(0.4)),
       hasLogIn: (kind === 'plain' || kind === 'exchanged') && dice.chance(0.2),
+      // Other tricks assume a single exchange, so only a trick that needs groups gets them, and plays alone.
+      hasGroups: trick.needs?.hasGroups?.includes(true) ?? false,
       hasOutsideTrustee: dice.chance(0.1),
       correctsRoll: dice.chance(0.3),
       losesValidator: dice.chance(0.1),

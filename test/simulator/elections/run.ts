@@ -19,7 +19,7 @@ import { planOf } from './plan.ts'
 import { TRICKS } from './tricks/index.ts'
 import type { Checker, Final, Outcome, Plan } from './types.ts'
 import { genesisOf, VERSION, WAITING_MS } from './world/cast.ts'
-import { contestsOf } from './world/contests.ts'
+import { contestsOf, exchangesIn } from './world/contests.ts'
 import { withRemembered } from './world/remembered.ts'
 import { electionsIn, openSite } from './world/site.ts'
 import { World } from './world/world.ts'
@@ -125,7 +125,7 @@ async function finalise(world: World): Promise<Final> {
 /** The elections that people want, and their exchanges. */
 function wantedIn(world: World) {
   return world.contests
-    .flatMap(({ draft, exchange }) => (exchange ? [exchange, draft] : [draft]))
+    .flatMap((contest) => [...exchangesIn(contest), contest.draft])
     .flatMap(({ uuid }) => world.election(uuid) ?? [])
 }
 
@@ -156,6 +156,7 @@ function isOver(world: World): boolean {
 const FEATURES: Readonly<Record<string, keyof Plan>> = {
   'voters on paper': 'hasPaper',
   'log-in': 'hasLogIn',
+  'groups and reserves': 'hasGroups',
   'trustee without a validator': 'hasOutsideTrustee',
   'corrected roll': 'correctsRoll',
   'leaving validator': 'losesValidator',

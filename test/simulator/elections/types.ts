@@ -29,6 +29,8 @@ export interface Setting {
   readonly hasPaper: boolean
   /** Voters log in at enrolment desks. */
   readonly hasLogIn: boolean
+  /** The exchange has two groups, each with a reserve. All voters are in the first group. */
+  readonly hasGroups: boolean
   /** The first trustee has no validator, and reads the chain as a client. */
   readonly hasOutsideTrustee: boolean
   /** A registrar first publishes a roll on which a voter is missing. */
@@ -109,7 +111,10 @@ export interface Person {
 /** An election that people want to hold. */
 export interface Contest {
   readonly draft: ElectionDraft
+  /** The exchange in which the people take part. */
   readonly exchange: ElectionDraft | undefined
+  /** The exchanges of other groups and in reserve. Honest voters have no tickets for them. */
+  readonly otherExchanges: readonly ElectionDraft[]
   readonly people: readonly Person[]
   /** The true count of the paper ballots. */
   readonly paper: PaperTotals | undefined

@@ -6,13 +6,14 @@ import { heldBy } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
 import type { Step } from '../types.ts'
 import { ADMINISTRATOR, TRUSTEES } from '../world/cast.ts'
+import { exchangesIn } from '../world/contests.ts'
 import type { World } from '../world/world.ts'
 
 const MAX_SIDE_DRAFTS = 3
 const SIDE_DRAFT_MS = 60_000
 
 export function startAdministrator(world: World, dice: Dice): Step {
-  const drafts = world.contests.flatMap(({ draft, exchange }) => (exchange ? [exchange, draft] : [draft]))
+  const drafts = world.contests.flatMap((contest) => [...exchangesIn(contest), contest.draft])
   // An administrator that spoils its own draft only has no election, so tricks leave these drafts alone.
   for (const draft of drafts) world.start(() => world.deliver(ADMINISTRATOR, signedDraft(world, draft)))
   let sent = 0

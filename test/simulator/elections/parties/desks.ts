@@ -17,6 +17,7 @@ import { memoryDatabase } from '../../../support/memory-database.ts'
 import { privateKeyOf, seededRandom } from '../../../support/parties.ts'
 import type { Contest, Person } from '../types.ts'
 import { ABSTAINER, DESKS, REGISTRARS, VOTERS } from '../world/cast.ts'
+import { exchangesIn } from '../world/contests.ts'
 import { addressOf, atOffice, listOf, type Office } from '../world/office.ts'
 import type { World } from '../world/world.ts'
 import { exchangeBallotOf } from './voters.ts'
@@ -33,18 +34,24 @@ export interface Enrolment {
   readonly books: Map<string, readonly Entry[]>
   /** The roll of letters that a registrar brings without a register. */
   letters?: readonly RollEntry[]
-  /** Returns an entry with a true log-in under this name, for the credential or ticket of `holder`. */
-  entry(name: string, holder: Person, claims?: object): Promise<Entry>
+  /**
+   * Returns an entry with a true log-in under this name, for the credential or ticket of `holder`. `inReserve` adds a
+   * ticket for the last exchange.
+   */
+  entry(name: string, holder: Person, claims?: object, inReserve?: Person): Promise<Entry>
 }
 
-/** Returns the roll that follows from the enrolment; undefined while the key of the exchange is missing. */
-export async function enrolledRoll(
-  world: World,
-  { draft, exchange, people }: Contest,
-): Promise<RollFile | undefined> {
-  const prepared = exchange && world.election(exchange.uuid)
-  const belenios = prepared && preparedElection(prepared.record, prepared.ceremony)
-  if (exchange !== undefined && belenios === undefined) return undefined
+/** Rolls by the uuid of their election or exchange. */
+export type Rolls = ReadonlyMap<string, RollFile>
+
+/** Returns the rolls that follow from the enrolment; undefined while the key of an exchange is missing. */
+export async function enrolledRolls(world: World, contest: Contest): Promise<Rolls | undefined> {
+  const { draft, people } = contest
+  const exchanges = exchangesIn(contest).map(({ uuid }) => {
+    const prepared = world.election(uuid)
+    return prepared && preparedElection(prepared.record, prepared.ceremony)
+  })
+  if (!exchanges.every((one) => one !== undefined)) return undefined
   const terms: Terms = {
     network: toHex(world.site.networkId),
     election: draft.uuid,
@@ -54,13 +61,13 @@ export async function enrolledRoll(
     audiences: ['desk'],
     acr: [],
     person: { email: 'email' },
-    exchanges: belenios ? [belenios.json] : [],
+    exchanges: exchanges.map(({ json }) => json),
   }
-  const entry: Enrolment['entry'] = (...given) => anEntry(world, terms, belenios, ...given)
+  const entry: Enrolment['entry'] = (...given) => anEntry(world, terms, exchanges, ...given)
   const entries = await Promise.all(people.map((person) => entry(person.name, person)))
   const enrolment: Enrolment = { books: new Map(DESKS.map((desk) => [desk, entries])), entry }
   for (const play of world.plays) await play.enrols?.(enrolment)
-  const merge = (letters?: readonly RollEntry[]): Promise<RollFile | undefined> =>
+  const merge = (letters?: readonly RollEntry[]): Promise<Rolls | undefined> =>
     atOffice(world, (office) => merged(office, terms, enrolment.books, letters))
   // If the product refuses the letters, the registrars go on without them.
   return (enrolment.letters && (await merge(enrolment.letters))) ?? merge()
@@ -69,25 +76,31 @@ export async function enrolledRoll(
 async function anEntry(
   { site: { networkId } }: World,
   { network, election: uuid }: Terms,
-  exchange: AnyElection | undefined,
-  ...[name, holder, claims = {}]: Parameters<Enrolment['entry']>
+  exchanges: readonly AnyElection[],
+  ...[name, holder, claims = {}, inReserve]: Parameters<Enrolment['entry']>
 ): Promise<Entry> {
   const random = seededRandom(`${holder.name} logs in as ${name}`)
-  const ballot = exchange && exchangeBallotOf(exchange, holder)
-  const [election, credential] = [ballot?.uuid ?? uuid, ballot?.credential ?? holder.credential]
+  const held = (inReserve ? [holder, inReserve] : [holder]).map((person, i) => {
+    const exchange = exchanges.at(i === 0 ? 0 : -1)
+    const ballot = exchange && exchangeBallotOf(exchange, person)
+    const credential = ballot?.credential ?? person.credential
+    return { election: ballot?.uuid ?? uuid, credential, code: person.code, ballot }
+  })
   const salt = random(32)
-  const nonce = logInNonce(networkId, [{ election, credential }], salt)
-  const ticket: HandedTicket = {
-    election,
-    credential: toHex(credential),
-    proof: toHex(createEnrolment(election, nonce, holder.code, random).proof),
-    ...(ballot && { ballot: anyBallotJson(ballot) }),
-  }
+  const nonce = logInNonce(networkId, held, salt)
+  const tickets = held.map(
+    ({ election, credential, code, ballot }): HandedTicket => ({
+      election,
+      credential: toHex(credential),
+      proof: toHex(createEnrolment(election, nonce, code, random).proof),
+      ...(ballot && { ballot: anyBallotJson(ballot) }),
+    }),
+  )
   const logIn = { iss: ISSUER, aud: 'desk', nonce, auth_time: LOG_IN_S, iat: LOG_IN_S }
   const token = await new SignJWT({ ...logIn, email: addressOf(name), email_verified: true, ...claims })
     .setProtectedHeader({ alg: 'ES256' })
     .sign(PROVIDER.privateKey)
-  return { network, tickets: [ticket], salt: toHex(salt), token }
+  return { network, tickets, salt: toHex(salt), token }
 }
 
 async function merged(
@@ -95,7 +108,7 @@ async function merged(
   terms: Terms,
   books: Enrolment['books'],
   letters: readonly RollEntry[] | undefined,
-): Promise<RollFile> {
+): Promise<Rolls> {
   for (const [i, name] of DESKS.entries()) {
     const { book } = await Book.open(memoryDatabase(), () => undefined)
     await book.keepKeys([PROVIDER.publicKey.export({ format: 'jwk' }) as JWK])
@@ -109,5 +122,7 @@ async function merged(
   const voters = write('voters.csv', listOf([...VOTERS, ABSTAINER]))
   const options = { voters, out: path('rolls'), letters: letters ? [path('letters')] : [] }
   const { rolls } = await makeRolls(DESKS.map(path), options, desk)
-  return readRoll(rolls[0]!.roll)
+  const read = new Map<string, RollFile>()
+  for (const { election, roll } of rolls) read.set(election, await readRoll(roll))
+  return read
 }

@@ -27,7 +27,7 @@ import { ABSTAINER, REGISTRARS, VOTERS } from '../world/cast.ts'
 import { atOffice, listOf } from '../world/office.ts'
 import { NODE } from '../world/site.ts'
 import type { World } from '../world/world.ts'
-import { enrolledRoll } from './desks.ts'
+import { enrolledRolls, type Rolls } from './desks.ts'
 
 /** How long a registrar waits for a transaction to become final, in seconds. */
 const TIMEOUT_S = 3
@@ -37,24 +37,24 @@ const TURN_BLOCKS = 2
 export function startRegistrars(world: World, dice: Dice): Step {
   const first = dice.between(0, REGISTRARS.length - 1)
   const inTurn = [...REGISTRARS.slice(first), ...REGISTRARS.slice(0, first)]
-  /** How the registrars find each roll that they do not know yet, by election. All honest ones find the same. */
-  const missing = new Map<string, () => Promise<RollFile | undefined>>()
+  /** How the registrars find the rolls that they do not know yet. All honest ones find the same. */
+  const missing = new Set<() => Promise<Rolls | undefined>>()
   for (const contest of world.contests) {
-    const { draft, exchange, paper } = contest
-    missing.set((exchange ?? draft).uuid, () => firstRoll(world, contest))
-    if (exchange !== undefined) missing.set(draft.uuid, () => exchangedRoll(world, contest))
+    const { exchange, paper } = contest
+    missing.add(() => firstRolls(world, contest))
+    if (exchange !== undefined) missing.add(() => exchangedRoll(world, contest))
     if (paper === undefined) continue
     for (const [turn, name] of inTurn.entries()) world.start(() => handlePaper(world, name, turn, contest))
   }
   const found: string[] = []
   return async () => {
-    for (const [uuid, find] of missing) {
-      const roll = await find()
-      if (roll === undefined) continue
-      missing.delete(uuid)
-      found.push(uuid)
-      for (const [turn, name] of inTurn.entries()) world.start(() => bringRoll(world, name, turn, uuid, roll))
-    }
+    for (const find of missing)
+      for (const [uuid, roll] of (await find()) ?? []) {
+        missing.delete(find)
+        found.push(uuid)
+        for (const [turn, name] of inTurn.entries())
+          world.start(() => bringRoll(world, name, turn, uuid, roll))
+      }
     if (found.some((uuid) => needsRoll(world, uuid))) world.stayAwake()
   }
 }
@@ -64,12 +64,13 @@ function needsRoll(world: World, uuid: string): boolean {
   return record?.phase === 'draft' && record.roll === undefined
 }
 
-/** Returns the roll of the people: of their tickets, if there is an exchange. */
-async function firstRoll(world: World, contest: Contest): Promise<RollFile | undefined> {
-  const { exchange, people } = contest
-  if (world.plan.hasLogIn) return enrolledRoll(world, contest)
-  if (exchange === undefined) return (await handedRoll(world)) ?? rollOf(people)
-  return rollOf(people.map(({ ticket }) => ({ credential: publicCredential(ticket), weight: 1n })))
+/** Returns the rolls of the people: of their tickets, if there is an exchange. */
+async function firstRolls(world: World, contest: Contest): Promise<Rolls | undefined> {
+  const { draft, exchange, people } = contest
+  if (world.plan.hasLogIn) return enrolledRolls(world, contest)
+  if (exchange === undefined) return new Map([[draft.uuid, (await handedRoll(world)) ?? rollOf(people)]])
+  const tickets = people.map(({ ticket }) => ({ credential: publicCredential(ticket), weight: 1n }))
+  return new Map([[exchange.uuid, rollOf(tickets)]])
 }
 
 /** Returns the roll that a faulty registrar has handed over, if `psephos roll check` finds no fault in it. */
@@ -93,12 +94,14 @@ export function rollOf(voters: readonly RollEntry[]): RollFile {
 }
 
 /** Computes the roll as `psephos roll exchange` does. */
-async function exchangedRoll(world: World, { draft, exchange }: Contest): Promise<RollFile | undefined> {
+async function exchangedRoll(world: World, { draft, exchange }: Contest): Promise<Rolls | undefined> {
   if (world.record(exchange!.uuid)?.phase !== 'tallied' || world.record(draft.uuid)?.phase !== 'draft')
     return undefined
-  return atOffice(world, ({ network, desk, path, write }) => {
+  return atOffice(world, async ({ network, desk, path, write }) => {
     const voters = write('voters.csv', listOf([...VOTERS, ABSTAINER]))
-    return writeExchangedRoll(draft.uuid, { ...network, out: path('roll'), voters }, desk)
+    // No voter of the second group has logged in, so its exchanges are abandoned.
+    const options = { ...network, out: path('roll'), voters, withoutAbandoned: world.plan.hasGroups }
+    return new Map([[draft.uuid, await writeExchangedRoll(draft.uuid, options, desk)]])
   })
 }
 

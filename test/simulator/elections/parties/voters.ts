@@ -41,7 +41,7 @@ export function exchangeBallotOf(exchange: AnyElection, { name, ticket, credenti
 const encrypted = remembering(
   (election: AnyElection, { name, secret }: Person, answers: Answers, number: number) =>
     createAnyBallot(election, secret, answers, seededRandom(`${name}, ballot ${number}, ${answers.join()}`)),
-  ({ fingerprint }, { name }, answers, number) => [fingerprint, name, answers, number].join(),
+  ({ fingerprint }, { name, code }, answers, number) => [fingerprint, name, code, answers, number].join(),
 )
 
 /** Makes a person's ballot with this number, and tells the checkers what is in it. */

@@ -76,6 +76,16 @@ export const SIGNATURES: readonly PlantedBug[] = [
     seeds: SEEDS,
   },
   {
+    name: 'one-voter-in-two-groups',
+    rule: 'a ticket in reserve belongs to the group of the first ticket',
+    edits: [
+      { file: 'enrolment/entry.ts', find: '?.groups}`)).size > 1)', replace: '?.groups}`)).size > 2)' },
+    ],
+    convictedBy: ['result'],
+    profile: 'two-groups',
+    seeds: SEEDS,
+  },
+  {
     name: 'letters-without-a-register',
     rule: 'letters without a register add no voter',
     edits: [

@@ -21,6 +21,7 @@ import { secondCeremony } from './second-ceremony.ts'
 import { silent } from './silent.ts'
 import { staleShuffle } from './stale-shuffle.ts'
 import { tamper } from './tamper.ts'
+import { twoGroups } from './two-groups.ts'
 import { rollFlood, withdrawnRoll } from './withdrawn-roll.ts'
 
 export const TRICKS: Readonly<Record<string, Trick>> = {
@@ -51,6 +52,7 @@ export const TRICKS: Readonly<Record<string, Trick>> = {
   'missing-entries': missingEntries,
   'stolen-log-in': stolenLogIn,
   'copied-ticket': copiedTicket,
+  'two-groups': twoGroups,
   'second-ceremony': secondCeremony,
   'own-shuffles': ownShuffles,
   'one-voter': oneVoter,

@@ -1,5 +1,5 @@
 /** The elections of a run, their voters, and how these want to vote. */
-import { exchangeUuid } from '../../../../election/any/index.ts'
+import { exchangeUuid, groupOf } from '../../../../election/any/index.ts'
 import {
   type AnyQuestion,
   createCredential,
@@ -21,6 +21,8 @@ const CEREMONY_MS = 300_000
 const OPEN_MS = 30_000
 /** How long trustees and registrars have between an exchange and its election. */
 const EXCHANGE_MS = 120_000
+/** The number of groups of an exchange that has groups. */
+export const GROUPS = 2
 const WEIGHTS: readonly bigint[] = [1n, 2n, 5n, 11n]
 
 const YES_OR_NO: AnyQuestion = { question: 'Build it?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }
@@ -65,31 +67,50 @@ export function contestsOf(
     return drafts.map((one, i) => ({
       draft: one,
       exchange: undefined,
+      otherExchanges: [],
       people: people.slice(2 * i, 2 * i + 2),
       paper: undefined,
     }))
   }
-  const sizes = [{ weight: 1n, groups: 1 }]
-  const [exchange] = kind === 'exchanged' ? exchangeDrafts(draft, { sizes, first }) : []
-  return [{ draft, exchange, people, paper: plan.hasPaper ? paperOf(people) : undefined }]
+  const reserve = { opensAt: first.closesAt, closesAt: first.closesAt + OPEN_MS }
+  const rounds = plan.hasGroups
+    ? { sizes: [{ weight: 1n, groups: GROUPS }], first, reserve }
+    : { sizes: [{ weight: 1n, groups: 1 }], first }
+  const [exchange, ...otherExchanges] = kind === 'exchanged' ? exchangeDrafts(draft, rounds) : []
+  return [{ draft, exchange, otherExchanges, people, paper: plan.hasPaper ? paperOf(people) : undefined }]
 }
 
-function personOf(number: number, { kind, hasPaper }: Plan, draft: ElectionDraft, dice: Dice): Person {
+/** Returns the exchanges of a contest, in the order of their numbers. */
+export function exchangesIn({ exchange, otherExchanges }: Contest): readonly ElectionDraft[] {
+  return exchange === undefined ? [] : [exchange, ...otherExchanges]
+}
+
+function personOf(number: number, plan: Plan, draft: ElectionDraft, dice: Dice): Person {
+  const { kind, hasPaper, hasGroups } = plan
   // The first two always vote electronically, so that every election has ballots to hide each other.
   const ballots = number < 2 ? dice.pick([1, 1, 2]) : dice.pick([0, 1, 1, 2])
   const isOnPaper = hasPaper && (number === 3 || (number === 2 && dice.chance(0.3)))
   return {
-    ...aPerson(VOTERS[number]!, draft.uuid),
+    ...aPerson(VOTERS[number]!, draft.uuid, 0, hasGroups ? GROUPS : 1),
     weight: kind === 'weighted' ? WEIGHTS[number]! : 1n,
     choices: Array.from({ length: ballots }, () => answersTo(draft, dice)),
     onPaper: isOnPaper ? answersTo(draft, dice) : undefined,
   }
 }
 
-/** Returns a person who casts no ballot. The secrets follow from the name. */
-export function aPerson(name: string, uuid: string): Person {
-  const code = createCredential(seededRandom(`code of ${name}`))
-  const [secret, ticket] = [credentialSecret(uuid, code), credentialSecret(exchangeUuid(uuid, 0), code)]
+/**
+ * Returns a person who casts no ballot. The secrets follow from the name. The ticket is for the exchange with this
+ * number, and belongs to its group.
+ */
+export function aPerson(name: string, uuid: string, exchange = 0, groups = 1): Person {
+  const random = seededRandom(`code of ${name}`)
+  let code: string
+  let ticket: bigint
+  do {
+    code = createCredential(random)
+    ticket = credentialSecret(exchangeUuid(uuid, exchange), code)
+  } while (groups > 1 && groupOf(publicCredential(ticket), groups) !== exchange % groups)
+  const secret = credentialSecret(uuid, code)
   return {
     name,
     weight: 1n,

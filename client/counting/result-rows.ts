@@ -59,6 +59,8 @@ function rowsOf(
     BigInt(records.reduce((sum, one) => sum + one[what], 0))
   const onPaper = paper && BigInt(paper.ballots)
   const struck = figures.paper?.struck ?? 0
+  // A voter who is struck off counts only with the paper ballot.
+  const electronic = total('ballots') - BigInt(figures.paper?.leftOut ?? 0)
   return [
     ...questions.flatMap((question, i) =>
       isNumbers(question)
@@ -68,7 +70,7 @@ function rowsOf(
             ...counts(result[i]?.[k] ?? 0n, paper && (paper.counts[i]?.[k] ?? 0n)),
           ]),
     ),
-    ['', 'ballots', ...counts(total('ballots'), onPaper)],
+    ['', 'ballots', ...counts(electronic, onPaper)],
     ['', 'voters', ...counts(total('voted'), paper !== undefined || struck > 0 ? BigInt(struck) : undefined)],
   ]
 }

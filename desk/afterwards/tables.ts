@@ -38,7 +38,7 @@ function outcomesOf(texts: Texts, figures: Figures): readonly Outcome[] {
   }))
 }
 
-/** Ballots and voters: electronic, on paper, and both. */
+/** Ballots and voters: electronic, on paper, and both. Leaves out electronic ballots of voters who are struck off. */
 function peopleOf(texts: Texts, { ballots, voted, paper }: Figures): readonly Line[] {
   const t = texts.afterwards.result
   const line = (answer: string, electronic: number, onPaper: number | undefined): Line => ({
@@ -47,7 +47,8 @@ function peopleOf(texts: Texts, { ballots, voted, paper }: Figures): readonly Li
     ...(onPaper !== undefined && { paper: BigInt(onPaper) }),
     sum: BigInt(electronic + (onPaper ?? 0)),
   })
-  return [line(t.ballots, ballots, paper?.totals?.ballots), line(t.voted, voted, paper?.struck)]
+  const electronic = ballots - (paper?.leftOut ?? 0)
+  return [line(t.ballots, electronic, paper?.totals?.ballots), line(t.voted, voted, paper?.struck)]
 }
 
 /** A table as on the observers' page: in a narrow window, the numbers stand below their names. */

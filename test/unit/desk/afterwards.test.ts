@@ -6,6 +6,7 @@ import { mkdir, readdir, utimes, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { unwrap } from '../../../base/index.ts'
+import { resultRows } from '../../../client/counting/result-rows.ts'
 import { recordFigures } from '../../../client/index.ts'
 import { noticeText, resultHtml } from '../../../desk/afterwards/tables.ts'
 import {
@@ -159,6 +160,24 @@ describe('the paper ballots at the desk', () => {
 })
 
 describe('the result at the desk', () => {
+  it('does not add the electronic ballot of a voter who is struck off to the paper ballots', () =>
+    atADesk(async (scene) => {
+      const { chain } = scene
+      // Only voter 0 has cast an electronic ballot.
+      const election = await aClosedElection(scene, [0, 1])
+      close(scene, election)
+      const totals = { ballots: 2, counts: [[0n, 1n, 1n]] }
+      extend(chain, [
+        aDecryption(chain, election, 'trustee 1'),
+        ...['registrar 1', 'registrar 2'].map((name) => aPaperCount(chain, election, name, totals)),
+      ])
+      const record = recordOf(chain, election)
+      const figures = recordFigures(record)
+      const { text } = await resultHtml(TEXTS, figures)
+      assert.match(text, /Ballots<\/th><td[^>]*>0<\/td><td[^>]*>2<\/td><td[^>]*>2<\/td>/)
+      assert.deepEqual(resultRows(record, figures.result!).at(-2), ['', 'ballots', '0', '2', '2'])
+    }))
+
   it('says who is awaited, then shows all votes, and proves them with a recount', () =>
     atADesk(async (scene) => {
       const { chain, folder } = scene

@@ -133,6 +133,19 @@ describe('the recount of a file in a page', function () {
       assert.equal(await page.locator('.grades').count(), 4)
     }))
 
+  it('fits the tables of a ranking on a telephone, also if an answer is one long word', () =>
+    choose(aCountedArchive(['Ada', 'Nachbarschaftsgemeinschaftszentrum', 'Cy', 'Di']), async (page) => {
+      await page.setViewportSize({ width: 375, height: 640 })
+      await page.getByText('names no counting method').waitFor()
+      const tables = page.getByRole('group', { name: /^Ranking|answer of the row/ })
+      const hidden = await tables.evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth))
+      assert.deepEqual(hidden, [0, 0, 0])
+      const captions = await page
+        .locator('.scrolled caption')
+        .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().right))
+      assert.ok(Math.max(...captions) <= 375, 'a table that scrolls still shows its whole caption')
+    }))
+
   function withForgedBallot(ballot: number): Uint8Array {
     const files = unpack(archive)
     const ballots = files.flatMap(({ text }, index) => (text.startsWith('{"election_uuid"') ? [index] : []))

@@ -37,11 +37,13 @@ const RANKINGS: readonly (readonly number[])[] = [
   [0, 0, 0, 0],
 ]
 
-export function aCountedArchive(): Uint8Array {
+/** `answers` are the four names in each question. */
+export function aCountedArchive(answers: readonly string[] = ANSWERS): Uint8Array {
+  const questions = COUNTED_QUESTIONS.map((question) => ({ ...question, answers }))
   const votes = RANKINGS.map((ranking, voter) => {
     const grades = ranking.map((place) => (place === 0 ? 4 : place))
     const answers: readonly PlainAnswer[] = [ranking, ranking, grades, ranking, ranking.with(0, 17 * voter)]
     return { voter, answers }
   })
-  return anArchiveOfAnyType({ questions: COUNTED_QUESTIONS, voters: votes.length, votes })
+  return anArchiveOfAnyType({ questions, voters: votes.length, votes })
 }

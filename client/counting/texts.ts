@@ -70,7 +70,8 @@ export const COUNT_TEXTS = {
   givenOrder: 'the order that was given for ties',
   votesInRound: (round: string) => `the votes in round ${round}`,
 
-  exchange: 'Voters exchange their tickets here for credentials that have no names. Nobody votes here.',
+  exchange:
+    'This is not a vote. In this step, voters exchange their code for a new voting code with no name attached.',
   exchanged: (count: string) => `Credentials exchanged: ${count}`,
   ballotsWithNumbers: (all: string, blank: string): string =>
     `${all} ${all === '1' ? 'ballot' : 'ballots'} with a number for each answer, ${blank} blank`,

@@ -6,10 +6,11 @@ const ending = 'Mit freundlichen Grüßen\nIhre Wahlleitung'
 const questions = (contact: string): string =>
   contact === '' ? 'Haben Sie Fragen? Antworten Sie auf diese E-Mail.' : `Haben Sie Fragen? ${contact}`
 const where = (page: string): string => (page === '' ? '' : `Hier stimmen Sie ab: ${page}\n\n`)
-const BY_LINK =
+const byLink = (page: string): string =>
   'Hier stimmen Sie ab: {link}\n\n' +
-  'Wenn andere das Gerät benutzen, tippen Sie den Code in einem privaten Fenster ein: ' +
-  'Ein Link bleibt im Verlauf.\n\n'
+  'Wenn andere Ihr Gerät benutzen, öffnen Sie den Link nicht. ' +
+  'Er speichert Ihren Code im Verlauf des Browsers. ' +
+  `Öffnen Sie stattdessen ${page} in einem privaten Fenster, und tippen Sie den Code ein.\n\n`
 const NEVER =
   'Ihr Zugangscode ist geheim. Wir fragen nie danach, weder per E-Mail noch am Telefon. Geben Sie ihn niemandem.'
 
@@ -45,7 +46,7 @@ Das ist Ihr Zugangscode:
 
 {code}
 
-${page === '' ? '' : BY_LINK}\
+${page === '' ? '' : byLink(page)}\
 Wer diesen Code hat, kann an Ihrer Stelle abstimmen. \
 Leiten Sie diese E-Mail nicht weiter, und löschen Sie sie nach dem Ende der Stimmabgabe.
 

@@ -16,9 +16,11 @@ const greeting = 'Good day {voter},'
 const questions = (contact: string): string =>
   contact === '' ? 'Do you have questions? Answer this e-mail.' : `Do you have questions? Ask us: ${contact}`
 const where = (page: string): string => (page === '' ? '' : `Vote here: ${page}\n\n`)
-const BY_LINK =
+const byLink = (page: string): string =>
   'Vote here: {link}\n\n' +
-  'If others use the device, type the code in a private window: a link stays in the browser’s history.\n\n'
+  'If other people use your device, do not open the link. ' +
+  'It saves your code in the browser’s history. ' +
+  `Instead, go to ${page} in a private window and type the code.\n\n`
 const NEVER =
   'Your voting code is secret. We never ask for it, neither in an e-mail nor on the telephone. Do not give it to anybody.'
 
@@ -53,7 +55,7 @@ This is your voting code:
 
 {code}
 
-${page === '' ? '' : BY_LINK}\
+${page === '' ? '' : byLink(page)}\
 Whoever has this code can vote in your place. Do not pass this e-mail on, and delete it after the voting.
 
 ${questions(contact)}

@@ -6,9 +6,11 @@ const ending = 'Atentamente,\nla oficina electoral'
 const questions = (contact: string): string =>
   contact === '' ? '¿Tiene alguna pregunta? Responda a este correo.' : `¿Tiene alguna pregunta? ${contact}`
 const where = (page: string): string => (page === '' ? '' : `Vote aquí: ${page}\n\n`)
-const BY_LINK =
+const byLink = (page: string): string =>
   'Vote aquí: {link}\n\n' +
-  'En un dispositivo compartido, escriba el código en una ventana privada: un enlace queda en el historial.\n\n'
+  'Si otras personas usan su dispositivo, no abra el enlace. ' +
+  'El enlace guarda su código en el historial del navegador. ' +
+  `Abra ${page} en una ventana privada y escriba el código.\n\n`
 const NEVER =
   'Su código de votación es secreto. Nunca se lo pediremos, ni por correo electrónico ni por teléfono. No se lo dé a nadie.'
 
@@ -44,7 +46,7 @@ Este es su código de votación:
 
 {code}
 
-${page === '' ? '' : BY_LINK}\
+${page === '' ? '' : byLink(page)}\
 Quien tenga este código puede votar en su lugar. No reenvíe este correo y bórrelo después de la votación.
 
 ${questions(contact)}

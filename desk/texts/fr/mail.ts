@@ -6,9 +6,11 @@ const ending = 'Cordialement,\nLe service des élections'
 const questions = (contact: string): string =>
   contact === '' ? 'Des questions ? Répondez à cet e-mail.' : `Des questions ? ${contact}`
 const where = (page: string): string => (page === '' ? '' : `Votez ici : ${page}\n\n`)
-const BY_LINK =
+const byLink = (page: string): string =>
   'Votez ici : {link}\n\n' +
-  'Sur un appareil partagé, tapez le code dans une fenêtre privée : un lien reste dans l’historique.\n\n'
+  'Si d’autres personnes utilisent votre appareil, n’ouvrez pas le lien. ' +
+  'Il enregistre votre code dans l’historique du navigateur. ' +
+  `Ouvrez plutôt ${page} dans une fenêtre privée et tapez le code.\n\n`
 const NEVER =
   'Votre code de vote est secret. Nous ne le demandons jamais, ni par e-mail ni par téléphone. Ne le donnez à personne.'
 
@@ -44,7 +46,7 @@ Voici votre code de vote :
 
 {code}
 
-${page === '' ? '' : BY_LINK}\
+${page === '' ? '' : byLink(page)}\
 Quiconque a ce code peut voter à votre place. Ne transférez pas cet e-mail, et supprimez-le après le vote.
 
 ${questions(contact)}

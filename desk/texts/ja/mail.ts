@@ -8,9 +8,11 @@ const questions = (contact: string): string =>
     ? 'ご質問は、このメールへの返信でお寄せください。'
     : `ご質問は、こちらにお寄せください：${contact}`
 const where = (page: string): string => (page === '' ? '' : `投票はこちら：${page}\n\n`)
-const BY_LINK =
+const byLink = (page: string): string =>
   '投票はこちら：{link}\n\n' +
-  '共用の端末では、プライベートウィンドウでコードを入力してください。リンクは履歴に残ります。\n\n'
+  'ほかの人も使う端末では、リンクを開かないでください。' +
+  'コードがブラウザーの履歴に残ります。' +
+  `プライベートウィンドウで ${page} を開き、コードを入力してください。\n\n`
 const NEVER =
   '投票コードは秘密です。メールや電話で投票コードをお尋ねすることは決してありません。誰にも教えないでください。'
 
@@ -46,7 +48,7 @@ ${ending}
 
 {code}
 
-${page === '' ? '' : BY_LINK}\
+${page === '' ? '' : byLink(page)}\
 このコードを持つ人は、あなたの代わりに投票できます。このメールを転送せず、投票が終わったら削除してください。
 
 ${questions(contact)}

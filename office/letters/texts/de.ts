@@ -48,7 +48,8 @@ Mit dem Telefon: Richten Sie die Kamera auf das quadratische Bild, und öffnen S
 
 Mit dem Computer: Öffnen Sie {page} in einem Browser, und tippen Sie den Zugangscode ein, der neben dem Bild steht. \
 Groß- und Kleinbuchstaben sind verschieden. Null, großes O, großes I und kleines L kommen nicht vor. \
-Wenn andere das Gerät benutzen, tippen Sie den Code in einem privaten Fenster ein: Ein Link bleibt im Verlauf.
+Wenn andere Ihr Gerät benutzen, tippen Sie den Code in einem privaten Fenster ein. \
+Beim Scannen bleibt er im Verlauf.
 
 Beantworten Sie die Fragen, und machen Sie weiter, bis die Seite sagt, dass Sie abgestimmt haben. Bis zum Ende können Sie erneut abstimmen; es zählt Ihr letzter Stimmzettel.
 

@@ -57,7 +57,8 @@ With a telephone: point its camera at the square picture above, and open the pag
 
 With a computer: open {page} in a browser, and type the voting code that is printed beside the picture. \
 Capital and small letters differ. The code never has a zero, a capital O, a capital I or a small L. \
-If others use the device, type the code in a private window: a link stays in the browser’s history.
+If other people use your device, type the code in a private window. \
+Scanning the picture saves your code in the browser’s history.
 
 Answer the questions, and go on until the page says that you have voted. You may vote again until the end; your last ballot counts.
 

@@ -49,7 +49,8 @@ Con un teléfono: apunte con la cámara a la imagen cuadrada de arriba y abra la
 Con un ordenador: abra {page} en un navegador y escriba el código de votación que está impreso junto a la imagen. \
 Las mayúsculas y las minúsculas son distintas. \
 El código nunca tiene un cero, una O mayúscula, una I mayúscula ni una L minúscula. \
-En un dispositivo compartido, escriba el código en una ventana privada: un enlace queda en el historial.
+Si otros usan su dispositivo, escriba el código en una ventana privada. \
+Al escanearlo, queda en el historial.
 
 Responda a las preguntas y continúe hasta que la página diga que ha votado. Puede votar de nuevo hasta el final; cuenta su última papeleta.
 

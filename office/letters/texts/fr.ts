@@ -49,7 +49,8 @@ Avec un téléphone : dirigez l’appareil photo vers l’image carrée, et ouvr
 Avec un ordinateur : ouvrez {page} dans un navigateur, et tapez le code de vote imprimé à côté de l’image. \
 Les majuscules et les minuscules sont différentes. \
 Il ne contient ni zéro, ni O majuscule, ni I majuscule, ni L minuscule. \
-Sur un appareil partagé, tapez le code dans une fenêtre privée : un lien reste dans l’historique.
+Sur un appareil partagé, tapez le code dans une fenêtre privée. \
+Un code scanné reste dans l’historique.
 
 Répondez aux questions, et continuez jusqu’à ce que la page dise que vous avez voté. Vous pouvez voter à nouveau jusqu’à la fin ; c’est votre dernier bulletin qui compte.
 

@@ -70,7 +70,8 @@ export const TEXTS: CountTexts = {
   votesInRound: (round) => `die Stimmen in Runde ${round}`,
 
   exchange:
-    'Hier tauschen die Wählenden ihre Berechtigung gegen Zugangscodes ohne Namen. Abgestimmt wird hier nicht.',
+    'Dies ist keine Abstimmung. ' +
+    'In diesem Schritt tauschen die Wählenden ihren Code gegen einen neuen Zugangscode ohne Namen.',
   exchanged: (count) => `Eingetauschte Zugangscodes: ${count}`,
   ballotsWithNumbers: (all, blank) =>
     `Stimmzettel mit einer Zahl für jede Antwort: ${all}, davon leer: ${blank}`,

@@ -67,7 +67,9 @@ export const TEXTS: CountTexts = {
   givenOrder: 'el orden fijado para los empates',
   votesInRound: (round) => `los votos de la ronda ${round}`,
 
-  exchange: 'Aquí los votantes canjean su derecho de voto por códigos sin nombre. Aquí no se vota.',
+  exchange:
+    'Esto no es una votación. ' +
+    'En este paso, los votantes canjean su código por un nuevo código de votación sin nombre.',
   exchanged: (count) => `Códigos de votación canjeados: ${count}`,
   ballotsWithNumbers: (all, blank) =>
     `Papeletas con un número para cada respuesta: ${all}; en blanco: ${blank}`,

@@ -69,7 +69,9 @@ export const TEXTS: CountTexts = {
   givenOrder: 'l’ordre fixé pour les égalités',
   votesInRound: (round) => `les voix du tour ${round}`,
 
-  exchange: 'Ici, les électeurs échangent leur droit de vote contre des codes sans nom. On ne vote pas ici.',
+  exchange:
+    'Ceci n’est pas un vote. ' +
+    'À cette étape, les électeurs échangent leur code contre un nouveau code de vote sans nom.',
   exchanged: (count) => `Codes de vote échangés : ${count}`,
   ballotsWithNumbers: (all, blank) =>
     `Bulletins avec un nombre pour chaque réponse : ${all}, dont blancs : ${blank}`,

@@ -65,7 +65,8 @@ export const TEXTS: CountTexts = {
   givenOrder: '同点のために決めておいた順番',
   votesInRound: (round) => `第 ${round} 回の票数`,
 
-  exchange: 'ここでは、有権者が投票する権利を、名前のない投票コードと交換します。ここで投票は行いません。',
+  exchange:
+    'これは投票ではありません。この段階では、有権者が自分のコードを、名前のない新しい投票コードと交換します。',
   exchanged: (count) => `交換された投票コード：${count}`,
   ballotsWithNumbers: (all, blank) => `各回答に数字を付けた投票：${all} 票（白票 ${blank}）`,
   noMethod:

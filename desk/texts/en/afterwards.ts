@@ -60,9 +60,9 @@ const TOTALS = {
 
   same: 'Both people have typed the same totals:',
   revealing:
-    'These totals will be public, and they show how the people on paper voted: ' +
+    ('These totals will be public, and they show how the people on paper voted: ' +
     'there is only one paper ballot, or all have the same answer. ' +
-    'Ask the office that runs the election before you sign.',
+    'Ask the office that runs the election before you sign.') as string,
   doubtful: 'Something may be wrong. Compare it with the counting sheet before you sign:',
   otherNumber: (ballots: number, struck: number) =>
     `There are ${ballots} paper ballots, but ${struck} voters are struck off because they voted on paper. Both numbers should be the same.`,
@@ -79,16 +79,16 @@ const TOTALS = {
   stated: 'You have signed these totals. They count as soon as enough registrars have signed the same ones.',
   agreed: 'The registrars agree on the totals of the paper ballots. They are part of the result.',
   overRoll:
-    'These are more ballots or votes than the list of voters has. ' +
-    'Such totals cannot count. Count again, and type all totals again.',
+    ('These are more ballots or votes than the list of voters has. ' +
+    'Such totals cannot count. Count again, and type all totals again.') as string,
   challenging:
-    'You have signed these totals, but they do not count: the registrars have agreed on others. ' +
+    ('You have signed these totals, but they do not count: the registrars have agreed on others. ' +
     'Yours replace them only if enough registrars sign yours. ' +
-    'A registrar who signed them before that agreement must sign again.',
+    'A registrar who signed them before that agreement must sign again.') as string,
   overruled:
-    'You have signed these totals, but they do not count: the registrars agreed on others afterwards. ' +
+    ('You have signed these totals, but they do not count: the registrars agreed on others afterwards. ' +
     'If you think that yours are right, count again, type all totals again and sign again. ' +
-    'Your earlier signature is not enough.',
+    'Your earlier signature is not enough.') as string,
   othersAgreed: 'The registrars have agreed on these totals, which count now:',
   disagree: 'Other registrars have signed other totals. Call them, and count the following together again:',
   otherTotals: (registrar: string) => `${registrar} has other numbers here:`,
@@ -136,7 +136,7 @@ const RESULT = {
     `The desk has recounted all electronic ballots (${ballots}). Their result is right.`,
   isUnproven: (ballots: string) =>
     `The desk has recounted all electronic ballots (${ballots}) and found no fault. ` +
-    'But this election has no full proof that the trustees decrypted the rankings or grades correctly.',
+    'But this election has no full proof that the trustees decrypted the rankings or grades correctly.') as string,
   isNotSound: 'The public record does not prove this result',
   isNotSoundStory:
     'Do not announce the result. Save the record, because it is evidence, and call the institutions that run the network.',

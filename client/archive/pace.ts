@@ -2,7 +2,7 @@
  * Limits how much one peer may send as an archive, and how slowly. Only the end of an archive proves its beginning, so
  * the limits follow from the certified record.
  */
-import { arrivingParts } from '../../election/index.ts'
+import { arrivingParts, choiceCount } from '../../election/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import { ARCHIVE_PART_BYTES, RECOUNT_PATIENCE_MS } from '../limits.ts'
 
@@ -15,11 +15,12 @@ interface Pace {
 }
 
 /** Returns upper bounds for the largest file and for the whole of the archive that ends in this record's board. */
-function archiveBounds(record: ElectionRecord): { readonly file: number; readonly whole: number } {
+export function archiveBounds(record: ElectionRecord): { readonly file: number; readonly whole: number } {
   const { draft, roll, board, ballots, paper, mixing } = record
   const { setup, voter, choice, event } = ARCHIVE_PART_BYTES
   const voters = roll?.voters ?? 0
-  const choices = draft.questions.reduce((sum, { answers }) => sum + answers.length + 2, 0)
+  // Two more for each question: its own proofs, and the one ciphertext of a ranking.
+  const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question) + 2, 0)
   const mixed = mixing === undefined ? 0 : Math.min(voters, ballots) * draft.questions.length * choice
   const events = (board?.height ?? 0) + 1
   const otherEvents = Math.max(0, events - ballots + (paper?.leftOut ?? 0))

@@ -11,7 +11,9 @@ import {
   type ElectionRecord,
   MAX_MIXING_PART_BYTES,
   type Mixing,
+  placeOfOwner,
 } from '../../ledger/index.ts'
+import type { ElectionWithCeremony } from '../types.ts'
 import type { Act } from './types.ts'
 
 interface Work {
@@ -32,42 +34,95 @@ function acceptedWork({ mixing, decryptions }: ElectionRecord): readonly Work[] 
   ]
 }
 
+/** The number of transactions that a whole shuffle or decryption has. */
+function partCount({ draft: { questions }, voted }: ElectionRecord, what: Work['what']): number {
+  const rows = questions.filter(isNumbers).length
+  const sums = questions.reduce((sum, question) => sum + choiceCount(question), 0)
+  const bytes = what === 'shuffle' ? shuffleBytes(rows, voted) : decryptionBytes(sums + rows * voted)
+  return Math.max(1, Math.ceil(bytes / MAX_MIXING_PART_BYTES))
+}
+
 /** All parts of the accepted shuffles and decryptions, which must be on the chain. */
 export function workParts(record: ElectionRecord): readonly (Work & { readonly index: number })[] {
-  const { questions } = record.draft
-  const ciphertexts = questions.filter(isNumbers).length * record.voted
-  const sums = questions.reduce((sum, question) => sum + choiceCount(question), 0)
-  const bytes = {
-    shuffle: shuffleBytes(questions.filter(isNumbers).length, record.voted),
-    decryption: decryptionBytes(sums + ciphertexts),
+  return acceptedWork(record).flatMap((work) =>
+    Array.from({ length: partCount(record, work.what) }, (_, index) => ({ ...work, index })),
+  )
+}
+
+/** The parts that a trustee published from a first part on. The trustee chooses the hash, so it proves nothing. */
+interface Publication {
+  readonly author: string | undefined
+  readonly hash: string
+  readonly parts: Act[]
+}
+
+function publicationsIn(acts: readonly Act[]): readonly Publication[] {
+  const all: Publication[] = []
+  const latest = new Map<string | undefined, Publication>()
+  for (const act of acts) {
+    if (act.work === undefined) continue
+    const author = act.by?.publicKey
+    const { hash, index } = act.work
+    const begun = latest.get(author)
+    const publication = index > 0 && begun?.hash === hash ? begun : { author, hash, parts: [] as Act[] }
+    if (publication !== begun) all.push(publication)
+    publication.parts.push(act)
+    latest.set(author, publication)
   }
-  return acceptedWork(record).flatMap((work) => {
-    const parts = Math.max(1, Math.ceil(bytes[work.what] / MAX_MIXING_PART_BYTES))
-    return Array.from({ length: parts }, (_, index) => ({ ...work, index }))
-  })
+  return all
+}
+
+/** Finds the publications that the record has accepted, or whose further parts it waits for. */
+function standingsOf(
+  { record, ceremony }: ElectionWithCeremony,
+  all: readonly Publication[],
+): ReadonlyMap<Publication | undefined, Work['what'] | 'going-on'> {
+  const { draft, mixing } = record
+  const publishedBy = (owner: number): readonly Publication[] => {
+    const key = toHex(allTrustees(draft)[placeOfOwner(draft, ceremony, owner)]!.publicKey)
+    return all.filter(({ author }) => author === key)
+  }
+  const standings = new Map<Publication | undefined, Work['what'] | 'going-on'>()
+  for (const { owner, hash } of mixing?.publications ?? [])
+    standings.set(
+      publishedBy(owner).findLast((one) => one.hash === toHex(hash)),
+      'going-on',
+    )
+  for (const { owner, what, hash } of acceptedWork(record)) {
+    const count = partCount(record, what)
+    const whole = publishedBy(owner).filter(({ parts }) => parts.length >= count)
+    // A trustee's accepted shuffle comes right after its false ones. Its accepted decryption is its last work.
+    const fault = mixing?.faults.find((one) => one.owner === owner && one.kind === 'false-shuffle')
+    const candidates = what === 'shuffle' ? whole.slice(0, (fault?.times ?? 0) + 1) : whole
+    standings.set(
+      candidates.findLast((one) => one.hash === hash),
+      what,
+    )
+  }
+  return standings
 }
 
 /** Joins the parts of each shuffle and decryption into one act, in the place of the last part. */
-export function joinedWork(record: ElectionRecord, acts: readonly Act[]): readonly Act[] {
-  const accepted = new Map(acceptedWork(record).map(({ hash, what }) => [hash, what]))
-  const keyOf = ({ by, work }: Act): string => `${by?.publicKey} ${work?.hash}`
-  const parts = new Map<string, readonly Act[]>()
-  for (const act of acts)
-    if (act.work !== undefined) parts.set(keyOf(act), [...(parts.get(keyOf(act)) ?? []), act])
+export function joinedWork(election: ElectionWithCeremony, acts: readonly Act[]): readonly Act[] {
+  const all = publicationsIn(acts)
+  const standings = standingsOf(election, all)
+  const byLastPart = new Map(all.map((publication) => [publication.parts.at(-1), publication]))
   return acts.flatMap((act) => {
-    if (act.work === undefined) return [act]
-    const all = parts.get(keyOf(act)) ?? []
-    if (all.at(-1) !== act) return []
     const { work, ...rest } = act
-    const inParts = all.length === 1 ? '' : `, in ${all.length} parts`
-    const what = accepted.get(work.hash)
-    if (what === 'shuffle') return [{ ...rest, kind: 'shuffled', text: `shuffled the ballots${inParts}` }]
-    if (what === 'decryption')
+    if (work === undefined) return [act]
+    const publication = byLastPart.get(act)
+    if (publication === undefined) return []
+    const { length } = publication.parts
+    const inParts = length === 1 ? '' : `, in ${length} parts`
+    const standing = standings.get(publication)
+    if (standing === 'shuffle') return [{ ...rest, kind: 'shuffled', text: `shuffled the ballots${inParts}` }]
+    if (standing === 'decryption')
       return [{ ...rest, kind: 'decrypted', text: `decrypted its part of the shuffled ballots${inParts}` }]
-    const isGoingOn = record.mixing?.publications.some(({ hash }) => toHex(hash) === work.hash)
-    const text = isGoingOn
-      ? `published ${all.length === 1 ? 'the first part' : `${all.length} parts`} of a shuffle or decryption; others are to follow`
-      : `published a shuffle or decryption that does not count${inParts}`
+    const parts = length === 1 ? 'the first part' : `${length} parts`
+    const text =
+      standing === 'going-on'
+        ? `published ${parts} of a shuffle or decryption; others are to follow`
+        : `published a shuffle or decryption that does not count${inParts}`
     return [{ ...rest, text }]
   })
 }

@@ -33,7 +33,7 @@ export function turnsOf(read: CertifiedElection): readonly (keyof Turns)[] {
 
 /** Returns all events of an election in order. `acts` are those of transactions, complete and in order. */
 export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Turns): readonly Act[] {
-  const acts = joinedWork(read.record, all)
+  const acts = joinedWork(read, all)
   const { record, ceremony } = read
   const { roll, phase, board, ballots, voted } = record
   const placed: Placed[] = acts.map((act, order) => ({ act, order }))

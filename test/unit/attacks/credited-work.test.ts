@@ -1,0 +1,72 @@
+/** A trustee labels false work with the hash of accepted work, so that the records credit it. */
+import { strict as assert } from 'node:assert'
+import { unwrap } from '../../../base/index.ts'
+import { splitProvedDecryption } from '../../../ledger/index.ts'
+import { aHub, aPeer, aSleepClock, viewOf } from '../../support/certified-peers.ts'
+import { createClient } from '../../support/client.ts'
+import {
+  anOpenElection,
+  cast,
+  closeElection,
+  extend,
+  keyOf,
+  recordOf,
+  seededRandom,
+  thresholdTrustees,
+} from '../../support/ledger-builders.ts'
+import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle, signer } from '../../support/mixing-builders.ts'
+import { aNewestChain } from '../../support/newest-chain.ts'
+
+const FALSE = 'published a shuffle or decryption that does not count'
+const SHUFFLED = 'shuffled the ballots'
+const DECRYPTED = 'decrypted its part of the shuffled ballots'
+
+describe('the records of a mixnet', () => {
+  it('credit a trustee only with its own accepted work, whatever hash its false work names', async () => {
+    const chain = aNewestChain()
+    const draft = { questions: ALL_TYPES.slice(2), ...thresholdTrustees(3, 2) }
+    const uuid = anOpenElection(chain, { voters: 3, draft })
+    extend(
+      chain,
+      [0, 1, 2].map((voter) => cast(anAnyBallot(chain, uuid, voter, [[1, 2, 3]]))),
+    )
+    closeElection(chain, uuid)
+    const decryptFalsely = (name: string, hash: Uint8Array): void => {
+      const [part] = splitProvedDecryption(uuid, keyOf(name), new Uint8Array(96 * 3 + 64))
+      extend(chain, [signer(chain, uuid, name)({ ...part!, hash })])
+    }
+    for (const name of ['trustee 1', 'trustee 2']) extend(chain, aShuffle(chain, uuid, name))
+    extend(chain, aLongDecryption(chain, uuid, 'trustee 1'))
+    const { mixing, decryptions } = recordOf(chain, uuid)
+    decryptFalsely('trustee 3', mixing!.shuffles[0]!.hash)
+    decryptFalsely('trustee 3', decryptions[0]!.decryption)
+    decryptFalsely('trustee 2', mixing!.shuffles[1]!.hash)
+    const [coming] = aLongDecryption(chain, uuid, 'trustee 2')
+    assert.ok(coming?.kind === 'mixingPart')
+    decryptFalsely('trustee 2', coming.hash)
+    extend(chain, aLongDecryption(chain, uuid, 'trustee 2'))
+
+    const { hub, transport } = await aHub()
+    const peers = [(await aPeer(hub, 'one', () => viewOf(chain))).address]
+    const trust = { genesis: chain.genesis, networkId: chain.networkId }
+    const client = createClient(
+      { trust, peers },
+      { transport, random: seededRandom('client'), ...aSleepClock() },
+    )
+    const { acts } = unwrap(await client.records(uuid))
+    const closed = acts.findIndex(({ kind }) => kind === 'closed')
+    assert.deepEqual(
+      acts.slice(closed).flatMap(({ by, text }) => (by === undefined ? [] : [`${by.name} ${text}`])),
+      [
+        `trustee 1 ${SHUFFLED}`,
+        `trustee 2 ${SHUFFLED}`,
+        `trustee 1 ${DECRYPTED}`,
+        `trustee 3 ${FALSE}`,
+        `trustee 3 ${FALSE}`,
+        `trustee 2 ${FALSE}`,
+        `trustee 2 ${FALSE}`,
+        `trustee 2 ${DECRYPTED}`,
+      ],
+    )
+  })
+})

@@ -78,6 +78,10 @@ export const CAST_TIMEOUT_MS = 60_000
 export const KEPT_BALLOTS_MAX = 1024
 /** Ballots that a recount verifies together. A batch takes one core a moment. */
 export const RECOUNT_BATCH = 256
+/** How long one peer may take for a batch of replaced ballots: about as long as reading them one by one takes. */
+export const REPLACED_BATCH_MS = 30_000
+/** Reads of one replaced ballot before a recount is put off, which then has to verify all ballots again. */
+export const REPLACED_TRIES = 5
 /** How long the transfer of an archive to be recounted may take: a fixed time, plus the time that a slow line needs for its bytes. */
 export const RECOUNT_PATIENCE_MS = 120_000
 export const RECOUNT_BYTES_PER_MS = 64

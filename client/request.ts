@@ -45,7 +45,7 @@ export interface LongQuestion<T> extends AnyQuestion<T> {
 
 /** Collects all chunks of an answer. Rejects if the peer does not answer, too slowly, or at too great a length. */
 export async function collect(
-  transport: Transport,
+  transport: Pick<Transport, 'request'>,
   peer: PeerName,
   { protocol, request, chunksMax, bytesMax, signal, timeoutMs }: ShortQuestion,
   now: () => number = () => performance.now(),

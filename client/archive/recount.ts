@@ -6,7 +6,6 @@
  * end, to learn whether a quorum has certified it.
  */
 import { ok, type Refusal, type Result, reasonOf, refuse } from '../../base/index.ts'
-import type { AnyBallot } from '../../election/index.ts'
 import type { MixedRows } from '../../ledger/index.ts'
 import { encodeUuid, type PeerName, type Transport } from '../../network/index.ts'
 import type { Client } from '../client.ts'
@@ -14,6 +13,7 @@ import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS } from '../limits.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { type CheckShuffle, Count, type CountVerifier } from './count.ts'
 import { pacedParts } from './pace.ts'
+import { readReplaced } from './replaced.ts'
 
 export interface CheckOptions {
   readonly signal: AbortSignal
@@ -120,15 +120,11 @@ async function recountFrom(
   if (!isWhole) throw new Error('the archive ends before the certified head of the board')
   const { replaced } = count
   for (let from = 0; from < replaced.length; from += RECOUNT_BATCH) {
-    const ballots: { readonly ballot: AnyBallot; readonly weight: bigint }[] = []
-    for (const { id, weight } of replaced.slice(from, from + RECOUNT_BATCH)) {
-      signal.throwIfAborted()
-      const found = await source.client.transaction(id)
-      if (!found.ok || found.value?.kind !== 'ballot')
-        return refuse('later', 'no peer shows a ballot that its voter has replaced')
-      ballots.push({ ballot: found.value.ballot, weight })
-    }
-    count.takeOut(ballots)
+    const batch = replaced.slice(from, from + RECOUNT_BATCH)
+    const ids = batch.map(({ id }) => id)
+    const ballots = await readReplaced(source, peer, ids, signal)
+    if (ballots === undefined) return refuse('later', 'no peer shows a ballot that its voter has replaced')
+    count.takeOut(batch.map(({ weight }, i) => ({ ballot: ballots[i]!, weight })))
     await clock.pause()
   }
   const fault = count.fault()

@@ -1,0 +1,59 @@
+/** Reads the ballots that their voters have replaced. One voter can cause thousands of them. */
+import { toHex } from '../../base/index.ts'
+import type { AnyBallot } from '../../election/index.ts'
+import { decodeTransaction, MAX_TRANSACTION_BYTES, transactionId } from '../../ledger/index.ts'
+import { encodeIds, type PeerName, type Transport } from '../../network/index.ts'
+import type { Client } from '../client.ts'
+import { REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
+import { collect } from '../request.ts'
+
+interface Source {
+  readonly transport: Pick<Transport, 'request'>
+  readonly client: Pick<Client, 'transaction'>
+}
+
+/**
+ * Returns the ballots in the order of their ids, or undefined if no peer shows one of them. Asks `peer` for all at
+ * once, and any peer for each that is still missing.
+ */
+export async function readReplaced(
+  { transport, client }: Source,
+  peer: PeerName,
+  ids: readonly Uint8Array[],
+  signal: AbortSignal,
+): Promise<readonly AnyBallot[] | undefined> {
+  const chunks = await collect(transport, peer, {
+    protocol: 'transactions',
+    request: encodeIds(ids),
+    chunksMax: ids.length,
+    bytesMax: ids.length * MAX_TRANSACTION_BYTES,
+    timeoutMs: REPLACED_BATCH_MS,
+    signal,
+  }).catch(() => [])
+  const sent = new Map<string, AnyBallot>()
+  for (const chunk of chunks) {
+    const found = decodeTransaction(chunk)
+    if (found.ok && found.value.kind === 'ballot')
+      sent.set(toHex(transactionId(found.value)), found.value.ballot)
+  }
+  const ballots: AnyBallot[] = []
+  for (const id of ids) {
+    const ballot = sent.get(toHex(id)) ?? (await readOne(client, id, signal))
+    if (ballot === undefined) return undefined
+    ballots.push(ballot)
+  }
+  return ballots
+}
+
+async function readOne(
+  client: Source['client'],
+  id: Uint8Array,
+  signal: AbortSignal,
+): Promise<AnyBallot | undefined> {
+  for (let tries = 0; tries < REPLACED_TRIES; tries++) {
+    signal.throwIfAborted()
+    const found = await client.transaction(id)
+    if (found.ok && found.value?.kind === 'ballot') return found.value.ballot
+  }
+  return undefined
+}

@@ -59,8 +59,7 @@ const TOTALS = {
     'The two people have typed different numbers here. Count these ballots again. Then both people type these numbers again.',
 
   same: 'Both people have typed the same totals:',
-  revealing:
-    ('These totals will be public, and they show how the people on paper voted: ' +
+  revealing: ('These totals will be public, and they show how the people on paper voted: ' +
     'there is only one paper ballot, or all have the same answer. ' +
     'Ask the office that runs the election before you sign.') as string,
   doubtful: 'Something may be wrong. Compare it with the counting sheet before you sign:',
@@ -78,17 +77,16 @@ const TOTALS = {
 
   stated: 'You have signed these totals. They count as soon as enough registrars have signed the same ones.',
   agreed: 'The registrars agree on the totals of the paper ballots. They are part of the result.',
-  overRoll:
-    ('These are more ballots or votes than the list of voters has. ' +
+  overRoll: ('These are more ballots or votes than the list of voters has. ' +
     'Such totals cannot count. Count again, and type all totals again.') as string,
   challenging:
     ('You have signed these totals, but they do not count: the registrars have agreed on others. ' +
-    'Yours replace them only if enough registrars sign yours. ' +
-    'A registrar who signed them before that agreement must sign again.') as string,
+      'Yours replace them only if enough registrars sign yours. ' +
+      'A registrar who signed them before that agreement must sign again.') as string,
   overruled:
     ('You have signed these totals, but they do not count: the registrars agreed on others afterwards. ' +
-    'If you think that yours are right, count again, type all totals again and sign again. ' +
-    'Your earlier signature is not enough.') as string,
+      'If you think that yours are right, count again, type all totals again and sign again. ' +
+      'Your earlier signature is not enough.') as string,
   othersAgreed: 'The registrars have agreed on these totals, which count now:',
   disagree: 'Other registrars have signed other totals. Call them, and count the following together again:',
   otherTotals: (registrar: string) => `${registrar} has other numbers here:`,
@@ -134,9 +132,9 @@ const RESULT = {
   recountNow: (ballots: string) => `Recount all electronic ballots (${ballots})`,
   isSound: (ballots: string) =>
     `The desk has recounted all electronic ballots (${ballots}). Their result is right.`,
-  isUnproven: (ballots: string) =>
+  isUnproven: (ballots: string): string =>
     `The desk has recounted all electronic ballots (${ballots}) and found no fault. ` +
-    'But this election has no full proof that the trustees decrypted the rankings or grades correctly.') as string,
+    'But this election has no full proof that the trustees decrypted the rankings or grades correctly.',
   isNotSound: 'The public record does not prove this result',
   isNotSoundStory:
     'Do not announce the result. Save the record, because it is evidence, and call the institutions that run the network.',

@@ -13,7 +13,7 @@ import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS } from '../limits.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { type CheckShuffle, Count, type CountVerifier } from './count.ts'
 import { pacedParts } from './pace.ts'
-import { readReplaced } from './replaced.ts'
+import { fetchReplaced } from './replaced.ts'
 
 export interface CheckOptions {
   readonly signal: AbortSignal
@@ -122,7 +122,7 @@ async function recountFrom(
   for (let from = 0; from < replaced.length; from += RECOUNT_BATCH) {
     const batch = replaced.slice(from, from + RECOUNT_BATCH)
     const ids = batch.map(({ id }) => id)
-    const ballots = await readReplaced(source, peer, ids, signal)
+    const ballots = await fetchReplaced(source, peer, ids, signal)
     if (ballots === undefined) return refuse('later', 'no peer shows a ballot that its voter has replaced')
     count.takeOut(batch.map(({ weight }, i) => ({ ballot: ballots[i]!, weight })))
     await clock.pause()

@@ -16,7 +16,7 @@ interface Source {
  * Returns the ballots in the order of their ids, or undefined if no peer shows one of them. Asks `peer` for all at
  * once, and any peer for each that is still missing.
  */
-export async function readReplaced(
+export async function fetchReplaced(
   { transport, client }: Source,
   peer: PeerName,
   ids: readonly Uint8Array[],
@@ -38,14 +38,14 @@ export async function readReplaced(
   }
   const ballots: AnyBallot[] = []
   for (const id of ids) {
-    const ballot = sent.get(toHex(id)) ?? (await readOne(client, id, signal))
+    const ballot = sent.get(toHex(id)) ?? (await fetchOne(client, id, signal))
     if (ballot === undefined) return undefined
     ballots.push(ballot)
   }
   return ballots
 }
 
-async function readOne(
+async function fetchOne(
   client: Source['client'],
   id: Uint8Array,
   signal: AbortSignal,

@@ -7,6 +7,7 @@ export {
   verifyCertificate,
 } from './certificate.ts'
 export { decodeEvidence, EVIDENCE_BYTES, encodeEvidence, verifyEvidence } from './evidence.ts'
+export { isFlawed } from './justification.ts'
 export {
   MAX_BLOCKS_REMEMBERED,
   MAX_HEIGHT,

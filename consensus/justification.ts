@@ -2,12 +2,22 @@
  * QBFT's justification predicates [R5] [R6] [R14]: whether the attached signatures justify a round change or a proposal. The predicates
  * for received messages look at the message alone, so all validators come to the same result.
  */
-import { maxFaulty, quorum } from './quorum.ts'
+import { maxFaulty, proposerOf, quorum } from './quorum.ts'
 import { preparedKey, type State } from './state.ts'
 import type { BlockId, Message, Signed } from './types.ts'
 import { ascending, countDistinct, votesOf } from './votes.ts'
 
 type Claim = { readonly round: number; readonly blockId: BlockId }
+
+/** Returns whether every validator of a set of `n` refuses this message, whatever it has received before. */
+export function isFlawed(message: Message, n: number): boolean {
+  if (message.kind === 'roundChange') return roundChangeFlaw(message, n) !== undefined
+  if (message.kind !== 'proposal') return false
+  const { validator, statement } = message.signed
+  return (
+    validator !== proposerOf(statement.height, statement.round, n) || proposalFlaw(message, n) !== undefined
+  )
+}
 
 /** What is wrong with the justification of a round change; undefined if it is valid [R14]. */
 export function roundChangeFlaw(message: Message & { kind: 'roundChange' }, n: number): string | undefined {

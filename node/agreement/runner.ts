@@ -3,8 +3,8 @@
  * node is caught up, and recovers an interrupted height from the journal.
  */
 import { assert } from '../../base/index.ts'
-import type { AuthenticMessage, HeightReport, MessageRefusalCode } from '../../consensus/index.ts'
-import { MAX_HEIGHT } from '../../consensus/index.ts'
+import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
+import { isFlawed, MAX_HEIGHT } from '../../consensus/index.ts'
 import type { Decoded, WholeBlock } from '../../ledger/index.ts'
 import type { Verdict } from '../../network/index.ts'
 import { Turns } from '../../storage/index.ts'
@@ -111,6 +111,10 @@ export class Runner {
     const { height } = message.signed.statement
     const next = this.#dependencies.chain.height() + 1
     if (height < next || this.#isStopped) return 'ignore'
+    // The core does not check a statement that it knows, but other nodes would reject what this one forwards.
+    const { validatorSets } = this.#options
+    if (validatorSets.isCertain(height) && isFlawed(message, validatorSets.at(height).keys.length))
+      return 'reject'
     if (height > next || this.#run?.height !== height || !this.#isAllowed) {
       this.#inbox.put(message, block, next)
       return 'ignore'
@@ -122,7 +126,7 @@ export class Runner {
       const run = this.#run
       if (run?.height !== height || run.isOver) return
       const refusal = await run.feed({ type: 'message', message }, block)
-      verdict = refusal === undefined ? 'accept' : VERDICTS[refusal.code]
+      verdict = refusal === undefined ? 'accept' : 'ignore'
     })
     this.#messages--
     return verdict
@@ -203,13 +207,4 @@ export class Runner {
       { ...this.#dependencies, times: this.#times, post: (work) => void this.#post(work) },
     )
   }
-}
-
-/** The verdict on a refused message. The sender is at fault only if every state refuses the message. */
-const VERDICTS: Readonly<Record<MessageRefusalCode, Verdict>> = {
-  'not-the-proposer': 'reject',
-  'unjustified-proposal': 'reject',
-  'unjustified-round-change': 'reject',
-  'wrong-height': 'ignore',
-  'round-too-far': 'ignore',
 }

@@ -11,7 +11,7 @@ import {
   decodeReferring,
   encodeReferring,
 } from '../../ledger/index.ts'
-import type { PeerName, Verdict } from '../../network/index.ts'
+import type { GossipHandler, PeerName, Topic, Verdict } from '../../network/index.ts'
 import { decodeCertifiedBlock, decodeTransactionBatch, encodeCertifiedBlock } from '../../network/index.ts'
 import type { Agreement } from '../agreement/agreement.ts'
 import type { AgreementOptions } from '../agreement/validator-sets.ts'
@@ -30,9 +30,23 @@ export interface GossipDependencies extends Omit<CommonParts, 'clock'> {
 
 export function receiveGossip(options: AgreementOptions, dependencies: GossipDependencies): void {
   const { transport, pool, agreement } = dependencies
-  transport.subscribe('transactions', (from, payload) => receiveTransactions(pool, from, payload))
-  transport.subscribe('consensus', (from, payload) => agreement.receive(from, payload))
-  transport.subscribe('blocks', (from, payload) => receiveBlock(options, dependencies, from, payload))
+  const subscribe = (topic: Topic, judge: GossipHandler): void =>
+    transport.subscribe(topic, async (from, payload) => {
+      const verdict = await judge(from, payload)
+      return verdict === 'reject' && isValidator(from, options) ? 'ignore' : verdict
+    })
+  subscribe('transactions', (from, payload) => receiveTransactions(pool, from, payload))
+  subscribe('consensus', (from, payload) => agreement.receive(from, payload))
+  subscribe('blocks', (from, payload) => receiveBlock(options, dependencies, from, payload))
+}
+
+/**
+ * Returns whether the chain names this peer in a validator's address. Such a peer is never refused for
+ * gossip. It may only have forwarded the message, and without it the others may lack a quorum.
+ */
+function isValidator(peer: PeerName, { validatorSets }: AgreementOptions): boolean {
+  const { validators } = validatorSets.genesis()
+  return validators.some(({ addresses }) => addresses.some((address) => address.endsWith(`/p2p/${peer}`)))
 }
 
 async function receiveTransactions(pool: Pool, from: PeerName, payload: Uint8Array): Promise<Verdict> {

@@ -61,7 +61,9 @@ export function verifyEntries<T extends { readonly entry: PoolEntry }>(
   const others: T[] = []
   for (const one of all) {
     const { transaction, id } = one.entry
-    if (chain.isVerified(id) && !REPEATABLE.has(transaction.kind)) known.push(one)
+    // Gossip forwards the accelerator with its ballot, so it must be checked even if the ballot is known to be valid.
+    const isKnown = chain.isVerified(id) && one.entry.accelerator === undefined
+    if (isKnown && !REPEATABLE.has(transaction.kind)) known.push(one)
     else if (transaction.kind === 'ballot') ballots.push(one)
     else others.push(one)
   }

@@ -12,8 +12,14 @@ type Hear = (from: string, payload: Uint8Array) => Promise<string>
 
 /** Returns the function with which a node judges a gossiped batch of transactions. */
 function judgeOf({ pool }: NodeChain): Hear {
+  const validatorSets = {
+    genesis: () => ({ validators: [{ addresses: ['/dns/a.example/tcp/1/p2p/validator'] }] }),
+  }
   const topics = new Map<string, Hear>()
-  receiveGossip({} as never, { pool, transport: { subscribe: topics.set.bind(topics) } } as never)
+  receiveGossip(
+    { validatorSets } as never,
+    { pool, transport: { subscribe: topics.set.bind(topics) } } as never,
+  )
   return topics.get('transactions')!
 }
 
@@ -42,6 +48,17 @@ describe('a batch with a good ballot and a forged draft', () => {
     assert.equal((await second.pool.add(ballotOn(first, uuid, 0).bytes, 'stranger', false)).code, 'known')
     assert.equal(await judgeOf(second)('first', batch), 'ignore')
     assert.equal(await judgeOf(second)('stranger', encodeTransactionBatch([{ bytes }])), 'reject')
+  })
+})
+
+describe('a message that every node refuses', () => {
+  it("is held against its sender, unless that is a validator's node", async () => {
+    const judge = judgeOf(await aNodeChain())
+    const garbage = Uint8Array.of(1, 2, 3)
+    assert.deepEqual(
+      [await judge('stranger', garbage), await judge('validator', garbage)],
+      ['reject', 'ignore'],
+    )
   })
 })
 

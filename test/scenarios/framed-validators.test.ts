@@ -1,0 +1,84 @@
+/** One validator tries to have an honest one forward messages that the other honest ones reject. */
+import { strict as assert } from 'node:assert'
+import { unwrap } from '../../base/index.ts'
+import {
+  encodeMessage,
+  type Message,
+  type Signed,
+  type Statement,
+  statementBytes,
+} from '../../consensus/index.ts'
+import { arithmetic } from '../../crypto/index.ts'
+import { accelerateBallot, type SentBallot, verifySentBallots } from '../../election/index.ts'
+import { identified } from '../../ledger/decoded.ts'
+import { encodeTransaction } from '../../ledger/index.ts'
+import { encodeEnvelope } from '../../network/index.ts'
+import { systemRandom } from '../../node/random.ts'
+import type { BallotVerifier } from '../../node/verifier/verifier.ts'
+import { aBallot, cast, signAs } from '../support/ledger-builders.ts'
+import { aNodeNetwork, anOpenElection, electionAt, nameOf } from '../support/node-network.ts'
+
+const HONEST = [0, 1, 2]
+/** More than a peer's points allow. */
+const REPEATS = 8
+
+/** Checks accelerators, as the verifier's threads do. */
+const VERIFIER: BallotVerifier = {
+  verify: async (jobs) =>
+    verifySentBallots(jobs as readonly SentBallot[], {
+      withBatch: arithmetic().withBatch,
+      random: systemRandom,
+    }),
+  pending: () => 0,
+  room: async () => {},
+  stop: async () => {},
+}
+
+describe('T30 a validator that frames an honest one', () => {
+  it('cannot have a known round change forwarded with a false justification', async () => {
+    const net = aNodeNetwork(4, undefined, () => 10, { protocolVersion: 4 })
+    for (const index of HONEST) await net.start(index)
+    await net.hub.transport('cheat').start()
+    const haveReached = (height: number) => (): boolean =>
+      HONEST.every((index) => net.height(index) >= height)
+    await net.runUntil(haveReached(1), 60_000, 'the first block')
+    const signed = <S extends Statement>(statement: S): Signed & { readonly statement: S } => ({
+      statement,
+      validator: 3,
+      signature: signAs(nameOf(3), statementBytes(net.networkId, statement)),
+    })
+    const height = net.height(0) + 2
+    const send = (prepares: readonly Signed[]): void => {
+      const message = {
+        kind: 'roundChange',
+        signed: signed({ kind: 'roundChange', height, round: 5 }),
+        prepares,
+      }
+      const payload = encodeEnvelope({ message: encodeMessage(message as Message) })
+      net.hub.whisper('cheat', nameOf(0), 'consensus', payload)
+    }
+    // The node keeps a message for the next height, and counts it later without forwarding it.
+    send([])
+    await net.runUntil(haveReached(height - 1), 60_000, 'the next height')
+    await net.run(20)
+    for (let round = 0; round < REPEATS; round++)
+      send([signed({ kind: 'prepare', height, round, blockId: '11'.repeat(32) })])
+    await net.runUntil(haveReached(height + 3), 120_000, 'further blocks')
+    for (const index of HONEST) await net.stop(index)
+  })
+
+  it('cannot have a ballot of a refused block forwarded with a wrong accelerator', async () => {
+    const net = aNodeNetwork(1, undefined, undefined, { protocolVersion: 4 })
+    await net.start(0, { verifier: VERIFIER })
+    await net.runUntil(() => net.height(0) > 0, 60_000, 'the first block')
+    const { uuid } = await anOpenElection(net, 1, 1, 120_000)
+    const election = electionAt(net, 0, uuid)
+    const ballot = cast(aBallot(election, 0, [[0, 1]]))
+    const accelerator = unwrap(accelerateBallot(election, aBallot(election, 0, [[1, 0]], 'other')))
+    const { chain, pool } = net.running.get(0)!.node
+    chain.rememberVerified(identified(ballot).id)
+    const [outcome] = await pool.addMany([{ bytes: encodeTransaction(ballot), accelerator }], 'cheat', false)
+    assert.equal(outcome?.hasWrongAccelerator, true)
+    await net.stop(0)
+  })
+})

@@ -1,41 +1,50 @@
 /**
- * The space of transactions that are being verified. It is charged to the peer that sent them, and never to the voter,
- * election or institution that they name. A peer may use as much of the free space as a share (`shares.ts`).
+ * The space of transactions that are being verified. It is charged to the peer that sent them, because any stranger may
+ * have written their names. A peer may use as much of the free space as a share (`shares.ts`).
+ *
+ * If that space is full, a transaction can still arrive on the minimum of its group (`space.ts`). Forgeries can use up
+ * this minimum, so each sender has one, too. Peer ids cost nothing, so the senders' minimums have a common limit.
  */
-import { fits, type Space } from './shares.ts'
+import { MAX_SUBMITTED_JOBS } from '../limits.ts'
+import { MAX_VERIFYING_BYTES } from './limits.ts'
+import { fits } from './shares.ts'
+import { isBelow, type Space, Usage } from './usage.ts'
 
 /** A peer's name; undefined for this node. */
 export type Sender = string | undefined
 
+const SENDERS_MINIMUMS: Space = { count: MAX_SUBMITTED_JOBS, bytes: MAX_VERIFYING_BYTES }
+
 export class Arrivals {
-  readonly #bySender = new Map<Sender, { count: number; bytes: number }>()
-  #count = 0
-  #bytes = 0
+  readonly #all = new Usage<Sender>()
+  /** The transactions that arrived on a minimum. */
+  readonly #byGroup = new Usage<string>()
+  readonly #bySender = new Usage<Sender>()
 
   get count(): number {
-    return this.#count
+    return this.#all.count
   }
 
   get bytes(): number {
-    return this.#bytes
+    return this.#all.bytes
   }
 
   /** Whether a sender may add one transaction of this size. */
   hasRoom(from: Sender, size: number, left: Space): boolean {
-    return fits(this.#bySender.get(from), size, left)
+    return fits(this.#all.of(from), size, left)
   }
 
-  /** Counts a transaction whose verification begins (1) or ends (-1). */
-  note(from: Sender, size: number, change: 1 | -1): void {
-    let own = this.#bySender.get(from)
-    if (own === undefined) {
-      own = { count: 0, bytes: 0 }
-      this.#bySender.set(from, own)
-    }
-    own.count += change
-    own.bytes += change * size
-    this.#count += change
-    this.#bytes += change * size
-    if (own.count === 0) this.#bySender.delete(from)
+  /** Whether a transaction may arrive on the minimum of its group or of its sender. */
+  hasMinimum(from: Sender, group: string, minimum: Space): boolean {
+    if (isBelow(this.#byGroup.of(group), minimum)) return true
+    return isBelow(this.#bySender.of(from), minimum) && isBelow(this.#bySender, SENDERS_MINIMUMS)
+  }
+
+  /** Counts a transaction whose verification begins (1) or ends (-1). `minimumOf`: its group, if it uses a minimum. */
+  note(from: Sender, minimumOf: string | undefined, size: number, change: 1 | -1): void {
+    this.#all.note(from, size, change)
+    if (minimumOf === undefined) return
+    this.#byGroup.note(minimumOf, size, change)
+    this.#bySender.note(from, size, change)
   }
 }

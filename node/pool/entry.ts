@@ -18,6 +18,12 @@ export interface PoolOutcome {
   readonly hasWrongAccelerator?: true
 }
 
+/** The group (`shares.ts`) that an unverified transaction names, and its election if it is a ballot. */
+export interface Claim {
+  readonly group: string
+  readonly election: string | undefined
+}
+
 /** See {@link slotOf}. */
 export type Slot = string | number
 

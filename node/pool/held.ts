@@ -10,6 +10,8 @@ export interface Held {
   readonly height: number
   /** What these checks answered. */
   readonly admission: PoolOutcome
+  /** Its group, if it arrived on a minimum (`space.ts`). */
+  readonly minimumOf: string | undefined
   isArriving: boolean
   /** It came by gossip, and then also from a client or from this node. */
   isAdopted: boolean
@@ -25,6 +27,12 @@ export interface Held {
 export type Received = PoolOutcome | Held | { readonly repeats: Held }
 
 export const KNOWN: PoolOutcome = { code: 'known', detail: 'waiting for a block' }
+export const BUSY: PoolOutcome = {
+  code: 'busy',
+  detail: 'the pool, or the share of this election or sender, is full',
+}
+export const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
+export const OVER_BUDGET: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
 
 export async function outcomesOf(received: readonly Received[]): Promise<readonly PoolOutcome[]> {
   const verifying = received.map((one) => ('repeats' in one ? one.repeats : 'entry' in one ? one : undefined))

@@ -3,29 +3,28 @@
  * peer's budget, and the ledger's cheap rules. Then it verifies proofs through a bounded queue (T10). The chain knows which transactions are verified, so that
  * gossip, proposal and execution together verify a ballot once.
  */
-import { assert, Budget, RecentMap } from '../../base/index.ts'
+import { assert, RecentMap } from '../../base/index.ts'
 import type { Decoded, FindBelenios, Rejection } from '../../ledger/index.ts'
 import { beleniosElection, carried, decodeSparing, electionRecord } from '../../ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
 import {
-  MAX_PEER_BUDGETS,
   MAX_POOL_BYTES,
   MAX_POOL_EARLY,
   MAX_POOL_TRANSACTIONS,
   MAX_REFUSED_IDS,
   MAX_SUBMITTED_JOBS,
-  PEER_TRANSACTIONS_BURST,
-  PEER_TRANSACTIONS_PER_SECOND,
   WRONG_ACCELERATOR_TRANSACTIONS,
 } from '../limits.ts'
 import type { Meter, QueueFill } from '../meter.ts'
 import { admissionOf, COME_LATER, EARLY } from './admission.ts'
 import type { Sender } from './arrivals.ts'
 import { candidatesOf } from './candidates.ts'
+import { EarlyBallots } from './early.ts'
 import {
   areSparse,
+  type Claim,
   detached,
   isNeverValid,
   MAY_BECOME_VALID,
@@ -33,7 +32,8 @@ import {
   type PoolOutcome,
   slotOf,
 } from './entry.ts'
-import { type Held, KNOWN, outcomesOf, type Received } from './held.ts'
+import { BUSY, type Held, KNOWN, OVER_BUDGET, outcomesOf, type Received, SLOT_FULL } from './held.ts'
+import { Rates } from './rates.ts'
 import { type PoolLimits, PoolSpace } from './space.ts'
 import { type Verification, type VerificationDependencies, verifyEntries } from './verification.ts'
 
@@ -58,14 +58,9 @@ export class Pool {
   readonly #space: PoolSpace
   /** The transactions that wait or are being verified, by id. */
   readonly #held = new Map<string, Held>()
-  /** Ids of the waiting ballots that came too early (`EARLY`). */
-  readonly #early = new Set<string>()
+  readonly #early = new EarlyBallots()
   readonly #refused = new RecentMap<PoolOutcome>(MAX_REFUSED_IDS)
-  readonly #budget = new Budget({
-    perSecond: PEER_TRANSACTIONS_PER_SECOND,
-    burst: PEER_TRANSACTIONS_BURST,
-    keys: MAX_PEER_BUDGETS,
-  })
+  readonly #rates: Rates
   readonly #listeners: ((entry: PoolEntry) => void)[] = []
   readonly #adopters: ((entry: PoolEntry) => void)[] = []
   readonly #electionBy: FindBelenios = (uuid) => beleniosElection(this.#chain.state(), uuid)
@@ -77,8 +72,9 @@ export class Pool {
     this.#space = new PoolSpace(
       { ...LIMITS, ...options },
       (uuid) => electionRecord(this.#chain.state(), uuid)?.administrator,
-      (entry) => this.#early.size > 0 && this.#early.has(entry.id) && this.#admission(entry) === EARLY,
+      (entry) => this.#early.has(entry.id) && this.#admission(entry) === EARLY,
     )
+    this.#rates = new Rates(this.#space.minimum.count, this.#clock)
     this.#chain.relyOn((id) => this.get(id)?.transaction.kind === 'ballot')
   }
 
@@ -97,6 +93,25 @@ export class Pool {
 
   get verifying(): number {
     return this.#space.arrivals.count
+  }
+
+  /** Reads for the clients' line whose places a transaction would use. Undefined if it is malformed. */
+  claimOf(bytes: Uint8Array): Claim | undefined {
+    const form = decodeSparing(bytes, this.#electionBy)
+    if (!form.ok) return undefined
+    const election = form.value.kind === 'ballot' ? form.value.ballot.uuid : undefined
+    return { group: this.#space.shares.groupOf(form.value), election }
+  }
+
+  /** How many more ballots of an election may wait, if `most` may wait for all. Other kinds have no such limit. */
+  placesOf({ group, election }: Claim, most: number): number {
+    return election === undefined
+      ? Number.POSITIVE_INFINITY
+      : this.#space.shares.placesOf(election, group, most)
+  }
+
+  hasMinimum({ group }: Claim, from: Sender): boolean {
+    return this.#space.mayArriveOnMinimum(group, from)
   }
 
   queues(): readonly [QueueFill, QueueFill] {
@@ -170,15 +185,12 @@ export class Pool {
     from: string | undefined,
     isOurs: boolean,
   ): Promise<readonly PoolOutcome[]> {
-    if (from !== undefined && !this.#budget.take(from, all.length, this.#clock.monotonic())) {
-      const busy: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
-      return Promise.resolve(all.map(() => busy))
-    }
+    const isPaid = this.#rates.take(from, all.length)
     const arriving: Held[] = []
     // A loop, because V8 drops the optimised code of a callback at each full collection, and this one would contain all checks.
     const received: Received[] = []
     try {
-      for (const offered of all) received.push(this.#receive(offered, from, isOurs, arriving))
+      for (const offered of all) received.push(this.#receive(offered, from, isOurs, isPaid, arriving))
     } catch (error) {
       this.#leave(arriving, from)
       return Promise.reject(error)
@@ -203,18 +215,22 @@ export class Pool {
     { bytes, accelerator }: OfferedTransaction,
     from: Sender,
     isOurs: boolean,
+    isPaid: boolean,
     arriving: Held[],
   ): Received {
     const form = decodeSparing(bytes, this.#electionBy)
-    if (!form.ok) return form.error
+    if (!form.ok) return isPaid ? form.error : OVER_BUDGET
     const transaction = form.value
     // Check capacity before costly work, because under overload most transactions are refused and sent again.
-    if (
-      !this.#space.mayArrive(transaction, bytes.length, from, isOurs) ||
-      !this.#space.mayWait(transaction, bytes.length)
-    ) {
-      if (transaction.kind === 'ballot') this.#dependencies.meter.turnedAway(1)
-      return BUSY
+    const hasRoom = isPaid && this.#space.mayArrive(transaction, bytes.length, from, isOurs)
+    const minimumOf = hasRoom ? undefined : this.#space.shares.groupOf(transaction)
+    if (minimumOf !== undefined) {
+      const hasMinimum = this.#space.mayArriveOnMinimum(minimumOf, from)
+      if (!isPaid && !(hasMinimum && this.#rates.takeMinimum(from, minimumOf))) return OVER_BUDGET
+      if (!hasMinimum) {
+        if (transaction.kind === 'ballot') this.#dependencies.meter.turnedAway(1)
+        return BUSY
+      }
     }
     const decoded = carried(transaction, bytes)
     const { id } = decoded
@@ -235,6 +251,7 @@ export class Pool {
       entry,
       height,
       admission,
+      minimumOf,
       isArriving: true,
       isAdopted: false,
       link: undefined,
@@ -242,7 +259,7 @@ export class Pool {
       outcome: undefined,
     }
     this.#held.set(id, one)
-    this.#space.arrivals.note(from, bytes.length, 1)
+    this.#space.arrivals.note(from, minimumOf, bytes.length, 1)
     arriving.push(one)
     return one
   }
@@ -261,9 +278,9 @@ export class Pool {
   /** The answer to a transaction whose slot is full. The pool asks before the verification and after it. */
   #crowding(entry: PoolEntry, admission: PoolOutcome): PoolOutcome | undefined {
     const isFull = this.#space.slots.isFull(entry)
-    if (admission === EARLY)
-      return isFull || this.#early.size >= this.#space.limits.maxEarly ? COME_LATER : undefined
-    return isFull ? SLOT_FULL : undefined
+    if (admission !== EARLY) return isFull ? SLOT_FULL : undefined
+    const early = this.#early.countOf(this.#space.shares.groupOf(entry.transaction))
+    return isFull || early >= this.#space.limits.maxEarly ? COME_LATER : undefined
   }
 
   /** The answer to a valid transaction. Its slot and its share may have filled during the verification. */
@@ -285,18 +302,18 @@ export class Pool {
     const hasMoved = this.#chain.height() !== height
     const admission = fault ?? (hasMoved ? this.#admission(entry) : one.admission)
     const outcome = admission.code === 'accepted' ? this.#placed(entry, admission) : admission
-    if (outcome === EARLY) this.#early.add(entry.id)
+    if (outcome === EARLY) this.#early.add(entry.id, this.#space.shares.groupOf(entry.transaction))
     if (outcome.code === 'accepted')
       this.#take(one, accelerator === 'right' ? entry : { ...entry, accelerator: made })
     if (accelerator !== 'wrong') return outcome
-    if (from !== undefined) this.#budget.take(from, WRONG_ACCELERATOR_TRANSACTIONS, this.#clock.monotonic())
+    this.#rates.take(from, WRONG_ACCELERATOR_TRANSACTIONS)
     return { ...outcome, hasWrongAccelerator: true }
   }
 
   #leave(entries: readonly Held[], from: Sender): void {
     for (const one of entries) {
       one.isArriving = false
-      this.#space.arrivals.note(from, one.entry.bytes.length, -1)
+      this.#space.arrivals.note(from, one.minimumOf, one.entry.bytes.length, -1)
       if (one.link === undefined) this.#held.delete(one.entry.id)
     }
   }
@@ -314,7 +331,7 @@ export class Pool {
     if (one?.link === undefined) return
     this.#space.remove(one.link)
     one.link = undefined
-    if (this.#early.size > 0) this.#early.delete(id)
+    this.#early.delete(id)
     if (!one.isArriving) this.#held.delete(id)
   }
 
@@ -332,9 +349,3 @@ export class Pool {
         this.#remove(entry.id)
   }
 }
-
-const BUSY: PoolOutcome = {
-  code: 'busy',
-  detail: 'the pool, or the share of this election or sender, is full',
-}
-const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }

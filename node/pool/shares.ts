@@ -21,6 +21,7 @@ import { ROOM_SHARE } from '../limits.ts'
 import type { PoolEntry } from './entry.ts'
 import { inFairOrder } from './fair-order.ts'
 import { Line, type Link } from './line.ts'
+import type { Space } from './usage.ts'
 
 /** Returns the key of the administrator who drafted an election. */
 export type AdministratorOf = (uuid: string) => Uint8Array | undefined
@@ -35,12 +36,6 @@ export interface TurnRules {
   readonly ends?: (entry: PoolEntry) => boolean
   /** Whether a transaction gets a turn. If not, it costs its share nothing. */
   readonly wants?: (entry: PoolEntry) => boolean
-}
-
-/** A number of transactions, and their bytes. */
-export interface Space {
-  readonly count: number
-  readonly bytes: number
 }
 
 /** Whether a transaction of this size fits into the space that is left, and a party that uses `own` may have it. */
@@ -79,6 +74,8 @@ export class PoolShares {
   readonly #shares = new Map<string, Share>()
   /** Their groups, in the order of their turns. */
   readonly #groups = new Map<string, Group>()
+  /** The number of groups with waiting ballots. */
+  #ballotGroups = 0
   readonly #administratorOf: AdministratorOf
   readonly #isEarly: IsEarly
 
@@ -94,10 +91,29 @@ export class PoolShares {
     return fits(share, size, left) && fits(group, size, left, 3 * ROOM_SHARE)
   }
 
+  /** The name of a transaction's group. */
+  groupOf(transaction: Transaction): string {
+    return this.#shares.get(this.#shareName(transaction))?.group.name ?? this.#groupName(transaction)
+  }
+
+  /** The waiting transactions of a group; undefined if it has none. */
+  waitingOf(group: string): Space | undefined {
+    return this.#groups.get(group)
+  }
+
+  /** Divides places equally among the groups with ballots and their elections. Returns an election's unused places. */
+  placesOf(uuid: string, groupName: string, places: number): number {
+    const [share, group] = [this.#shares.get(uuid), this.#groups.get(groupName)]
+    const groups = this.#ballotGroups + (group === undefined ? 1 : 0)
+    const elections = (group?.shares.size ?? 0) + (share === undefined ? 1 : 0)
+    return places / groups / elections - (share?.count ?? 0)
+  }
+
   /** Lets a verified transaction wait for a block. Returns its place, for `remove`. */
   add(entry: PoolEntry): Link<PoolEntry> {
     const name = this.#shareName(entry.transaction)
     const share = this.#shares.get(name) ?? this.#newShare(name, this.#groupName(entry.transaction))
+    if (share.group.count === 0 && entry.transaction.kind === 'ballot') this.#ballotGroups++
     note(share, entry, 1)
     return share.waiting.add(entry)
   }
@@ -111,7 +127,9 @@ export class PoolShares {
     if (share.count > 0) return
     this.#shares.delete(name)
     share.group.shares.delete(share)
-    if (share.group.count === 0) this.#groups.delete(share.group.name)
+    if (share.group.count > 0) return
+    this.#groups.delete(share.group.name)
+    if (link.value.transaction.kind === 'ballot') this.#ballotGroups--
   }
 
   /** The waiting transactions, without the ballots of elections that still take ballots. */

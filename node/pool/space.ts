@@ -1,12 +1,26 @@
-/** Counts the space that the pool's transactions use, and decides whether one more has a place. */
+/**
+ * Counts the space that the pool's transactions use, and decides whether one more has a place.
+ *
+ * Invariant: whatever other groups (`shares.ts`) have waiting or in verification, a group that is below its minimum
+ * gets its next valid transaction through the clients' line, into the pool, and into one of the next blocks.
+ *
+ * Other groups can use up every common limit. So the minimum is no part of such a limit, but is in addition to it: in
+ * the line (`submissions.ts`), a peer's budget (`rates.ts`), the verification (`arrivals.ts`, `verification.ts`) and
+ * the pool. Slots and early ballots have no common limit, and blocks give each group a turn (`candidates.ts`).
+ *
+ * Memory stays limited, because only the network's office holders have groups. A group exceeds its minimum by at most
+ * one transaction, which may have any size.
+ */
 import { assert } from '../../base/index.ts'
 import type { Transaction } from '../../ledger/index.ts'
 import { MAX_VERIFIER_JOBS, VALIDATORS_RESERVE } from '../limits.ts'
 import { Arrivals, type Sender } from './arrivals.ts'
 import { isAboutValidators, type PoolEntry } from './entry.ts'
+import { GROUP_MINIMUM, MAX_VERIFYING_BYTES } from './limits.ts'
 import type { Link } from './line.ts'
 import { type AdministratorOf, type IsEarly, PoolShares } from './shares.ts'
 import { Slots } from './slots.ts'
+import { isBelow, type Space } from './usage.ts'
 
 export type PoolLimits = Readonly<
   Record<'maxTransactions' | 'maxBytes' | 'maxEarly' | 'maxSubmitted', number>
@@ -17,11 +31,16 @@ export class PoolSpace {
   readonly shares: PoolShares
   readonly slots: Slots = new Slots()
   readonly limits: PoolLimits
+  readonly minimum: Space
   readonly #waiting = { count: 0, bytes: 0, ballots: 0 }
 
   constructor(limits: PoolLimits, administratorOf: AdministratorOf, isEarly: IsEarly) {
     this.shares = new PoolShares(administratorOf, isEarly)
     this.limits = limits
+    this.minimum = {
+      count: Math.floor(GROUP_MINIMUM * limits.maxTransactions),
+      bytes: GROUP_MINIMUM * limits.maxBytes,
+    }
   }
 
   /** The number and the bytes of the transactions that wait for a block, and the number of ballots among them. */
@@ -29,24 +48,45 @@ export class PoolSpace {
     return this.#waiting
   }
 
-  /** Whether there is space to verify one more transaction of this sender. */
+  /** Whether the common space has a place to verify one more transaction of this sender. */
   mayArrive(transaction: Transaction, size: number, from: Sender, isOurs: boolean): boolean {
-    const { maxTransactions, maxBytes, maxSubmitted } = this.limits
-    const usable = isAboutValidators(transaction) ? 1 : 1 - VALIDATORS_RESERVE
-    const free = Math.ceil(usable * maxTransactions) - this.#waiting.count - this.arrivals.count
-    const bytes = Math.ceil(usable * maxBytes) - this.#waiting.bytes - this.arrivals.bytes
-    // Ballots from other nodes take priority over those from clients. Otherwise proposals would name many transactions
-    // that other nodes do not have yet. This node's own transactions do not wait for either.
-    const jobs = (isOurs ? maxSubmitted : MAX_VERIFIER_JOBS) - this.arrivals.count
-    const count = from === undefined ? free : Math.min(free, jobs)
-    return this.arrivals.hasRoom(from, size, { count, bytes })
+    const left = this.#left(transaction)
+    let { count, bytes } = left
+    if (from !== undefined) {
+      // Ballots from other nodes take priority over those from clients. Otherwise proposals would name many
+      // transactions that other nodes do not have yet. This node's own transactions do not wait for either.
+      count = Math.min(count, isOurs ? this.limits.maxSubmitted : MAX_VERIFIER_JOBS)
+      bytes = Math.min(bytes, MAX_VERIFYING_BYTES)
+    }
+    const free = { count: count - this.arrivals.count, bytes: bytes - this.arrivals.bytes }
+    return this.arrivals.hasRoom(from, size, free) && this.shares.hasRoom(transaction, size, left)
   }
 
-  /** Whether the share of a transaction has space for it. */
+  /** Whether a transaction of this group may be verified although the common space has no place for it. */
+  mayArriveOnMinimum(group: string, from: Sender): boolean {
+    return this.#hasLittle(group) && this.arrivals.hasMinimum(from, group, this.minimum)
+  }
+
+  /** Whether a verified transaction has a place, in the common space or in the minimum of its group. */
   mayWait(transaction: Transaction, size: number): boolean {
-    const count = this.limits.maxTransactions - this.#waiting.count
-    const bytes = this.limits.maxBytes - this.#waiting.bytes
-    return this.shares.hasRoom(transaction, size, { count, bytes })
+    const { shares } = this
+    return (
+      shares.hasRoom(transaction, size, this.#left(transaction)) ||
+      this.#hasLittle(shares.groupOf(transaction))
+    )
+  }
+
+  #hasLittle(group: string): boolean {
+    return isBelow(this.shares.waitingOf(group), this.minimum)
+  }
+
+  /** The common space that the waiting transactions leave for one of this kind. */
+  #left(transaction: Transaction): Space {
+    const usable = isAboutValidators(transaction) ? 1 : 1 - VALIDATORS_RESERVE
+    return {
+      count: Math.ceil(usable * this.limits.maxTransactions) - this.#waiting.count,
+      bytes: Math.ceil(usable * this.limits.maxBytes) - this.#waiting.bytes,
+    }
   }
 
   /** Lets a verified transaction wait for a block. Returns its place, for `remove`. */

@@ -3,6 +3,10 @@
  * ballots of the next blocks. The other ballots wait in this line. Their clients get the answer later, instead of sending the same ballots again and again.
  *
  * Requests take turns with a few transactions each, so that a voter does not wait behind thousands of ballots of one client.
+ *
+ * Gossip does not pass this line, and can use up its common places. Then the line holds back only the ballots of
+ * elections that have their part of the places. While the verifier is busy, it serves only minimums (`space.ts`).
+ * The transactions of one request keep their order.
  */
 import type { OfferedTransaction, PeerName } from '../../network/index.ts'
 import type { Chain } from '../chain/chain.ts'
@@ -17,13 +21,13 @@ import {
   WAITING_BLOCKS,
   WAITING_BLOCKS_MEMORY,
 } from '../limits.ts'
-import type { PoolOutcome } from './entry.ts'
+import type { Claim, PoolOutcome } from './entry.ts'
 import type { Pool } from './pool.ts'
 
 export interface SubmissionsDependencies {
   readonly clock: Clock
   readonly chain: Pick<Chain, 'onCommit'>
-  readonly pool: Pick<Pool, 'ballots' | 'verifying' | 'addMany'>
+  readonly pool: Pick<Pool, 'ballots' | 'verifying' | 'addMany' | 'claimOf' | 'placesOf' | 'hasMinimum'>
 }
 
 /** A request in the line. */
@@ -35,6 +39,8 @@ interface Waiting {
   /** The number of its transactions that the pool got, and their outcomes in parts. */
   taken: number
   readonly parts: Promise<readonly PoolOutcome[]>[]
+  /** The claim of its next transaction, if the line has read it. */
+  claim: Claim | undefined
   readonly leave: () => void
 }
 
@@ -71,7 +77,7 @@ export class Submissions {
         resolve()
       }
       const until = this.#dependencies.clock.monotonic() + SUBMISSION_PATIENCE_MS
-      const one: Waiting = { from, batch, until, taken: 0, parts, leave }
+      const one: Waiting = { from, batch, until, taken: 0, parts, claim: undefined, leave }
       signal?.addEventListener('abort', leave, { once: true })
       this.#line.add(one)
       // If a timer runs, earlier requests are still waiting.
@@ -81,25 +87,32 @@ export class Submissions {
     return [...outcomes, ...batch.slice(outcomes.length).map(() => BUSY)]
   }
 
-  /** How many more transactions may come now. Waiting drafts and rolls do not count, or they could keep voters out. */
-  #places(): number {
-    const { ballots, verifying } = this.#dependencies.pool
-    const most = Math.max(MIN_WAITING_TRANSACTIONS, WAITING_BLOCKS * Math.max(0, ...this.#blocks))
-    return Math.min(most - ballots - verifying, MAX_VERIFYING - verifying)
+  /** Whether the next transaction of a request may come although the common places are used up. */
+  #mayPass(one: Waiting, most: number): boolean {
+    const { pool } = this.#dependencies
+    const next = one.batch[one.taken]
+    one.claim ??= next && pool.claimOf(next.bytes)
+    // An empty request or a malformed transaction needs no place.
+    if (one.claim === undefined) return true
+    if (pool.verifying < MAX_VERIFYING && pool.verifying < pool.placesOf(one.claim, most)) return true
+    return pool.hasMinimum(one.claim, one.from)
   }
 
-  /** Serves the line while there are places, and looks again soon if somebody still waits. */
+  /** Serves the requests that have places, and looks again soon if others still wait. */
   #serve(): void {
     const { clock, pool } = this.#dependencies
     this.#timer = undefined
-    let places = this.#places()
+    const most = Math.max(MIN_WAITING_TRANSACTIONS, WAITING_BLOCKS * Math.max(0, ...this.#blocks))
+    // Waiting drafts and rolls do not count, or they could keep voters out.
+    let places = Math.min(most - pool.ballots, MAX_VERIFYING) - pool.verifying
     // The loop also reaches requests that go back to the end of the line.
     for (const one of this.#line) {
-      if (places <= 0) break
+      if (places <= 0 && !this.#mayPass(one, most)) continue
       // Verifying many at once costs less for each, so a request takes turns only if others wait.
       const turn = this.#line.size === 1 ? one.batch.length : SUBMISSION_TURN
-      const part = one.batch.slice(one.taken, one.taken + Math.min(turn, places))
+      const part = one.batch.slice(one.taken, one.taken + Math.max(1, Math.min(turn, places)))
       one.taken += part.length
+      one.claim = undefined
       places -= part.length
       one.parts.push(pool.addMany(part, one.from, true))
       this.#line.delete(one)

@@ -14,6 +14,7 @@ import { MAX_VERIFIER_BATCH } from '../limits.ts'
 import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
 import type { Sender } from './arrivals.ts'
 import type { PoolEntry, PoolOutcome } from './entry.ts'
+import type { Held } from './held.ts'
 
 export interface VerificationDependencies extends Pick<CommonParts, 'clock' | 'chain'> {
   readonly verifier: BallotVerifier
@@ -50,7 +51,7 @@ export interface Verifying<T> {
 }
 
 /** Verifies the transactions that are not known to be valid: ballots in batches, others one after the other. The chain remembers the others if they are valid, and asks the pool about ballots. */
-export function verifyEntries<T extends { readonly entry: PoolEntry }>(
+export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
   all: readonly T[],
   from: Sender,
   dependencies: VerificationDependencies,
@@ -73,6 +74,7 @@ export function verifyEntries<T extends { readonly entry: PoolEntry }>(
     const entries = ballots.slice(at, at + MAX_VERIFIER_BATCH)
     const done = verifyBallots(
       entries.map(({ entry }) => entry),
+      entries.some(({ minimumOf }) => minimumOf !== undefined),
       dependencies,
     )
     groups.push({ entries, done })
@@ -118,6 +120,7 @@ async function isRepeated(
 
 async function verifyBallots(
   entries: readonly PoolEntry[],
+  usesMinimum: boolean,
   { chain, verifier }: VerificationDependencies,
 ): Promise<readonly Verification[]> {
   const state = chain.state()
@@ -129,7 +132,12 @@ async function verifyBallots(
     // The first node to gossip a ballot adds an accelerator, so that the others can verify it faster.
     jobs.push(ballotJob(election, entry, entry.accelerator, entry.isOurs))
   }
-  const outcomes = await verifier.verify(jobs, 'normal')
+  let outcomes = await verifier.verify(jobs, 'normal')
+  if (outcomes === 'busy' && usesMinimum) {
+    // These ballots count as arrivals while they wait, so ballots in the common space cannot take their places.
+    await verifier.room()
+    outcomes = await verifier.verify(jobs, 'normal')
+  }
   if (outcomes === 'busy') return entries.map(() => BUSY)
   return outcomes.map((outcome) => {
     const { verdict } = outcome

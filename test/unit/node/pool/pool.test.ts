@@ -300,7 +300,8 @@ describe('the pool', () => {
         turnedAway += count
       },
     }
-    const on = await aNodeChain({ pool: { maxSubmitted: 2 }, meter })
+    // So small a pool gives groups no minimum.
+    const on = await aNodeChain({ pool: { maxTransactions: 64, maxSubmitted: 2 }, meter })
     const { uuid } = await openElectionOn(on, 5)
     const add = async (voter: number, from: string | undefined, isOurs: boolean): Promise<string> =>
       (await on.pool.add(ballotOn(on, uuid, voter).bytes, from, isOurs)).code

@@ -22,6 +22,10 @@ function aLine() {
   const pool = {
     ballots: 0,
     verifying: 0,
+    // All transactions are ballots of one election.
+    claimOf: () => ({ group: 'group', election: 'election' }),
+    placesOf: (_: unknown, most: number): number => most - pool.ballots,
+    hasMinimum: () => false,
     addMany: async (all: readonly OfferedTransaction[], from: string | undefined) => {
       pool.ballots += all.length
       taken.push({ from, count: all.length })

@@ -1,0 +1,34 @@
+/**
+ * How many transactions a peer may send. An honest peer forwards those of all parties, so one party can use up its
+ * budget. Therefore a peer has a further small budget for each group (`space.ts`).
+ */
+import { Budget } from '../../base/index.ts'
+import type { Clock } from '../clock.ts'
+import { MAX_PEER_BUDGETS, PEER_TRANSACTIONS_BURST, PEER_TRANSACTIONS_PER_SECOND } from '../limits.ts'
+import type { Sender } from './arrivals.ts'
+
+export class Rates {
+  readonly #clock: Clock
+  readonly #ofPeers = new Budget({
+    perSecond: PEER_TRANSACTIONS_PER_SECOND,
+    burst: PEER_TRANSACTIONS_BURST,
+    keys: MAX_PEER_BUDGETS,
+  })
+  readonly #ofGroups: Budget
+
+  /** `minimum`: the transactions a second of one group that a peer may send beyond its budget. */
+  constructor(minimum: number, clock: Clock) {
+    this.#clock = clock
+    this.#ofGroups = new Budget({ perSecond: minimum, burst: minimum, keys: MAX_PEER_BUDGETS })
+  }
+
+  /** Charges transactions to their sender. Returns false and charges nothing if its budget is too small. */
+  take(from: Sender, count: number): boolean {
+    return from === undefined || this.#ofPeers.take(from, count, this.#clock.monotonic())
+  }
+
+  /** Charges one transaction to the sender's budget for a group. */
+  takeMinimum(from: Sender, group: string): boolean {
+    return this.#ofGroups.take(`${from}${group}`, 1, this.#clock.monotonic())
+  }
+}

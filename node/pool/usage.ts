@@ -1,0 +1,45 @@
+/** Counts the transactions and the bytes that each party uses of a limit, and their sum. */
+
+/** A number of transactions, and their bytes. */
+export interface Space {
+  readonly count: number
+  readonly bytes: number
+}
+
+export class Usage<Party> {
+  readonly #byParty = new Map<Party, { count: number; bytes: number }>()
+  #count = 0
+  #bytes = 0
+
+  get count(): number {
+    return this.#count
+  }
+
+  get bytes(): number {
+    return this.#bytes
+  }
+
+  /** Undefined if the party uses nothing. */
+  of(party: Party): Space | undefined {
+    return this.#byParty.get(party)
+  }
+
+  /** Counts a transaction that begins (1) or ends (-1) to use the limit. */
+  note(party: Party, size: number, change: 1 | -1): void {
+    let own = this.#byParty.get(party)
+    if (own === undefined) {
+      own = { count: 0, bytes: 0 }
+      this.#byParty.set(party, own)
+    }
+    own.count += change
+    own.bytes += change * size
+    this.#count += change
+    this.#bytes += change * size
+    if (own.count === 0) this.#byParty.delete(party)
+  }
+}
+
+/** Whether a party that uses `own` is below a limit in number and in bytes. */
+export function isBelow(own: Space | undefined, limit: Space): boolean {
+  return (own?.count ?? 0) < limit.count && (own?.bytes ?? 0) < limit.bytes
+}

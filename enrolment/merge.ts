@@ -140,6 +140,7 @@ async function judge(
           ...{ nonce: identified.value.nonce, person: identified.value.person, at: identified.value.at },
           issuedAt: identified.value.issuedAt,
           files: new Set<number>(),
+          listed: entry.value.tickets.map(({ credential }) => credential),
           isProven: tickets.value.every(({ proof }) => proof !== undefined),
           tickets: tickets.value.map(({ election, credential }) => ({ election, credential })),
         }

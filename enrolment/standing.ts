@@ -15,7 +15,10 @@ export interface Found {
   readonly at: number
   /** When the provider made the token, in seconds since 1970. */
   readonly issuedAt: number
+  /** The tickets that count for the person's number of votes. */
   readonly tickets: readonly { readonly election: string; readonly credential: string }[]
+  /** The public credentials of all tickets, also of those for other numbers of votes. */
+  readonly listed: readonly string[]
   /** Whether a proof binds each ticket to the log-in. */
   readonly isProven: boolean
   /** The numbers of the files that have the entry. */
@@ -104,31 +107,65 @@ function choose(held: readonly Held[]): { readonly entry?: Held; readonly confli
   return { entry: latest, conflict: isContested ? 'entries-outvoted' : 'entries-replaced' }
 }
 
+/**
+ * All tickets of a device lead to one key, also those for other numbers of votes. So people compete for a nonce, for
+ * a ticket that counts for both, and for a ticket that counts for only one of them.
+ */
 function losersOfSharedTickets(entries: readonly Held[]): ReadonlySet<Held> {
-  const claims = grouped(entries, ({ tickets }) => new Set(tickets.map(({ credential }) => credential)))
-  return new Set(
-    [...claims.values()].flatMap((claimants) => {
-      const winner = winnerAmong(claimants)
-      return claimants.filter((one) => one !== winner)
-    }),
-  )
+  const owners = [...grouped(entries, ({ nonce }) => [nonce]).values()].map(ownerOfNonce)
+  const listing = grouped(entries, ({ listed }) => new Set(listed))
+  const originals = owners.filter((one) => !isCopy(one, listing))
+  const kept = new Set(originals.map(({ person }) => person))
+  for (const claimants of grouped(originals, (one) => new Set(countingIn(one))).values()) {
+    const winner = ownerOfTicket(claimants)
+    for (const one of claimants) if (one !== winner) kept.delete(one.person)
+  }
+  return new Set(entries.filter(({ person }) => !kept.has(person)))
 }
 
 /**
- * Chooses among entries with one ticket. A proof wins, then the majority of desks, then the earlier token, because a
- * copy needs a log-in after the nonce has become known. Entries with one nonce have one key, so a tie between them does
- * not remove it: the first in the list wins. In any other tie all of them lose.
+ * Chooses among entries with one nonce. The earliest token wins, because a device shows its nonce to one desk only
+ * until it has its token. Older devices without proofs did not, so there the majority of desks comes first. The entries
+ * have one key, so a tie does not remove it: the first in the list wins.
  */
-function winnerAmong(claimants: readonly Held[]): Held | undefined {
+function ownerOfNonce(claimants: readonly Held[]): Held {
+  const isProven = claimants.some((one) => one.isProven)
+  const best = claimants.toSorted((a, b) =>
+    isProven ? byToken(a, b) || byDesks(a, b) : byDesks(a, b) || byToken(a, b),
+  )[0]!
   // A proof is for a nonce, so it counts for a person whose copy lacks it.
-  const proven = new Set(claimants.filter((one) => one.isProven).map(({ nonce }) => nonce))
-  const rankOf = ({ nonce, isCommon }: Held): number => {
-    const isProven = proven.has(nonce)
-    return (isProven ? 2 : 0) + (isCommon ? 1 : 0)
-  }
-  const compare = (a: Held, b: Held): number => rankOf(b) - rankOf(a) || a.issuedAt - b.issuedAt
-  const best = claimants.toSorted(compare)[0]!
-  return claimants.some((one) => one.nonce !== best.nonce && compare(one, best) === 0) ? undefined : best
+  const isShown = claimants.some((one) => one.isProven && one.person.weight === best.person.weight)
+  return { ...best, isProven: isShown }
+}
+
+/** Whether an entry has no proofs, and an earlier log-in lists one of its tickets for another number of votes. */
+function isCopy(entry: Held, listing: ReadonlyMap<string, readonly Held[]>): boolean {
+  const isOriginal = (other: Held): boolean =>
+    other.nonce !== entry.nonce && other.person.weight !== entry.person.weight && byToken(other, entry) < 0
+  return !entry.isProven && countingIn(entry).some((ticket) => listing.get(ticket)?.some(isOriginal))
+}
+
+/**
+ * Chooses among entries with one ticket and different nonces. A proof wins, then the majority of desks, then the
+ * earlier token, because a copy needs a log-in after the ticket has become known. In a tie all of them lose.
+ */
+function ownerOfTicket(claimants: readonly Held[]): Held | undefined {
+  const compare = (a: Held, b: Held): number =>
+    Number(b.isProven) - Number(a.isProven) || byDesks(a, b) || byToken(a, b)
+  const [best, next] = claimants.toSorted(compare)
+  return next !== undefined && compare(best!, next) === 0 ? undefined : best
+}
+
+function byToken(a: Held, b: Held): number {
+  return a.issuedAt - b.issuedAt
+}
+
+function byDesks(a: Held, b: Held): number {
+  return Number(b.isCommon) - Number(a.isCommon)
+}
+
+function countingIn({ tickets }: Held): readonly string[] {
+  return tickets.map(({ credential }) => credential)
 }
 
 function grouped<T, K>(all: readonly T[], keysOf: (one: T) => Iterable<K>): ReadonlyMap<K, readonly T[]> {

@@ -23,6 +23,7 @@ const SHAPE = z.object({
   registrar: z.string(),
   contact: z.string().exactOptional(),
   closesAt: z.number(),
+  begunAt: z.string().exactOptional(),
   failedAt: z.string().exactOptional(),
   receipts: z.array(
     z.object({
@@ -44,6 +45,8 @@ export interface EnrolmentFile extends Pick<PreparedLogIn, 'nonce' | 'hidesWhoVo
   /** How to reach that office. */
   readonly contact?: string
   readonly closesAt: number
+  /** The only desk that may see the nonce before the hand-in. Older files do not say it. */
+  readonly begunAt?: string
   /**
    * The desk of the log-in, from the hand-in until most desks have stored the entry. The next log-in needs a new
    * credential.

@@ -61,7 +61,8 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
 
 /**
  * Makes room for a new credential, because a desk that has seen an entry could hand it in ahead of the voter and then
- * replace it. The old credential stays on the disk: it may get on the roll.
+ * replace it, and a desk that has seen a nonce could have an earlier token for it. The old credential stays on the
+ * disk: it may get on the roll.
  */
 export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: Context): Promise<void> {
   const aside = `${out}.unconfirmed-${nonce.slice(0, 8)}`

@@ -3,8 +3,11 @@
  *
  * The private credential is on the disk before anything leaves this machine. A log-in that was interrupted is repeated with the same command.
  * A credential is handed in once: a desk that has seen it could hand it in ahead of the voter, and then replace it.
+ * Of two people with one nonce, the one with the earlier token gets on the roll. So a nonce goes to one desk only, and
+ * the others learn it after the second in which the token was made.
  */
 
+import { setTimeout as wait } from 'node:timers/promises'
 import { toHex } from '../../base/index.ts'
 import {
   type Client,
@@ -45,6 +48,9 @@ interface ChosenDesk {
   readonly notice: DeskNotice
 }
 
+/** Tokens have their times in whole seconds. After this pause, any new token is later than the voter's. */
+const TOKEN_SECOND_MS = 1100
+
 export async function enrolWithLogIn(options: LogInOptions, context: Context): Promise<void> {
   const { election: uuid, out } = options
   requireUuid(uuid)
@@ -58,9 +64,9 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
     const { client } = connection
     const logIn = desksAfter(options.logIn, before?.failedAt)
     const desk = await chooseDesk({ ...options, logIn }, toHex(connection.trust.networkId), context)
-    if (before?.failedAt !== undefined) await setAside(out, before, context)
-    const kept = before?.failedAt === undefined ? before : undefined
-    const file = kept ?? (await prepare(client, options, desk.notice, context))
+    const kept = before?.failedAt === undefined && before?.begunAt === desk.address ? before : undefined
+    if (before !== undefined && kept === undefined) await setAside(out, before, context)
+    const file = kept ?? (await prepare(client, options, desk, context))
     if (kept !== undefined)
       context.progress(`${out} has your credential already, so this log-in goes on with it`)
     const handed = await logInAndHandIn(connection, file, desk, options, context)
@@ -127,7 +133,7 @@ function requireOpen({ opensAt, closesAt, contact }: DeskNotice): void {
 async function prepare(
   client: Client,
   { election, out }: LogInOptions,
-  { registrar, contact, closesAt }: DeskNotice,
+  { address, notice: { registrar, contact, closesAt } }: ChosenDesk,
   { progress }: Context,
 ): Promise<EnrolmentFile> {
   progress('reading the election, and making your credential on this machine')
@@ -142,6 +148,7 @@ async function prepare(
     registrar,
     ...(contact !== undefined && { contact }),
     closesAt,
+    begunAt: address,
     receipts: [],
   }
   await writeEnrolmentFile(out, file)
@@ -170,6 +177,7 @@ async function logInAndHandIn(
       context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'desk')}`)
       const desks = [address, ...notice.desks, ...options.logIn]
       const entry = { entry: JSON.stringify(file.entry), token: result.token, desks }
+      await wait(TOKEN_SECOND_MS)
       await markAsSent(options.out, file, address)
       return orFail(await client.handIn(entry))
     }

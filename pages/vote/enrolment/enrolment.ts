@@ -6,7 +6,7 @@ import type { Election } from '../../../client/pages.ts'
 import type { Visit } from '../visit.ts'
 import { type Key, type Keys, openKeys } from './keys.ts'
 import { lookAtLetters, statusOf } from './letters.ts'
-import { askDesks, handIn, readArrival } from './log-in.ts'
+import { askDesks, handIn, readArrival, sentKeys } from './log-in.ts'
 import type { Enrolment } from './part.ts'
 import { keyScreen } from './screens/key.ts'
 import { letterScreen } from './screens/letter.ts'
@@ -45,7 +45,17 @@ export async function openEnrolment(
 ): Promise<Enrolment> {
   const keys: Keys = openKeys()
   const texts = await visit.addTexts(TEXTS, OTHERS)
-  const state: State = { ...surroundings, visit, election, keys, texts, desks: { kind: 'none' }, arrival }
+  const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms))
+  const state: State = {
+    ...surroundings,
+    visit,
+    election,
+    keys,
+    texts,
+    pause,
+    desks: { kind: 'none' },
+    arrival,
+  }
   // The code of such a letter cannot vote.
   if (state.exchange !== undefined && election.phase !== 'draft')
     Object.assign(visit.memory, { typed: '', isFromLink: false })
@@ -79,7 +89,7 @@ export async function openEnrolment(
 async function look(state: State): Promise<void> {
   const { election, addresses } = state
   const isEarly = election.phase === 'draft'
-  if (!isEarly && keyOf(state)?.unconfirmed !== undefined) await findUnconfirmed(state)
+  if (!isEarly) await findUnconfirmed(state)
   const key = keyOf(state)
   if (isEarly && state.hasExchange) void lookAtLetters(state)
   if (isEnrolled(key) && isEarly) state.isVoid = await isVoid(state, key.entry).catch(() => false)
@@ -89,12 +99,12 @@ async function look(state: State): Promise<void> {
   news(state)
 }
 
-/** Takes up a key that too few desks had stored, if it is on the roll all the same. */
-async function findUnconfirmed(state: State): Promise<void> {
+/** Takes up a key that too few desks had confirmed, if it is on the roll all the same. */
+export async function findUnconfirmed(state: State): Promise<void> {
   const key = keyOf(state)
-  if (key === undefined) return
-  for (const one of key.unconfirmed ?? []) {
-    const tried = { ...key, ...one, unconfirmed: undefined }
+  if (key === undefined || (isEnrolled(key) && key.unconfirmed === undefined)) return
+  for (const one of sentKeys(key)) {
+    const tried = { ...key, ...one, unconfirmed: undefined, isFound: true }
     const status = await statusOf(state, tried).catch(() => undefined)
     if (status?.isOnRoll === true) return void state.keys.keep(tried)
   }

@@ -35,14 +35,17 @@ export interface Key {
   readonly desk?: string | undefined
   /** After a log-in at `desk`, the desks on these hosts refused the entry. */
   readonly contested?: { readonly desk: string; readonly hosts: readonly string[] } | undefined
-  /** Whether the entry was sent, so that the next log-in needs a new key. */
+  /** Whether the entry was sent. Older pages did not say it. */
   readonly isSpent?: boolean | undefined
   /** Whether the page has no answers of the desks to the entry that it sent. */
   readonly isUnanswered?: boolean | undefined
   /**
-   * Keys of this device that some desks have stored, but not enough; the newest first. One of them may get on the roll.
+   * Keys of this device that were sent, but that too few desks have confirmed; the newest first. One of them may get
+   * on the roll.
    */
   readonly unconfirmed?: readonly Pick<Key, 'code' | 'nonce' | 'entry' | 'receipts'>[] | undefined
+  /** Whether the key was found on the roll, although too few desks had confirmed it. */
+  readonly isFound?: boolean | undefined
   /** Whom to ask for help with the log-in. */
   readonly contact?: string | undefined
   /** Proofs that most enrolment desks have the entry. None: the voter has not enrolled yet. */

@@ -2,6 +2,9 @@
  * The way to the identity provider and back. The key is stored before the voter leaves the page. The voter comes back
  * with a one-time reference behind `#` in the address, for which the desk gives out the token. The token stays in
  * memory, so a page that is closed before a desk has the entry needs a new log-in. A key is sent with one log-in only.
+ *
+ * Of two people with one nonce, the one with the earlier token gets on the roll (`enrolment/standing.ts`). So each way
+ * to a desk has a new key, and the other desks learn its nonce only after the second in which the token was made.
  */
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../client/pages.ts'
 import type { Key, Keys } from './keys.ts'
@@ -38,7 +41,7 @@ export async function askDesks(state: State): Promise<void> {
   if (own !== undefined) state.desks = own
   // A desk that does not answer could be the one of this election.
   else state.desks = { kind: answers.some(({ notice }) => notice === undefined) ? 'away' : 'none' }
-  if (own !== undefined && isOpen(own.notice) && usableKey(state) === undefined)
+  if (own !== undefined && isOpen(own.notice) && state.prepared === undefined)
     try {
       state.prepared = await client.prepareLogIn({ election: election.uuid })
     } catch (error) {
@@ -75,20 +78,36 @@ export function isOpen({
   return opensAt <= Date.now() && Date.now() < closesAt
 }
 
-/** Stores the key and leads to the provider. Returns false if the browser stores nothing. */
+/** Stores a new key and leads to the provider. Returns false if the browser stores nothing. */
 export async function leave(state: State): Promise<boolean> {
   const { visit, election, keys, desks, prepared } = state
   if (desks.kind !== 'there') return true
   const { address: desk, notice, all } = desks
-  const key = usableKey(state) ?? (prepared && newKey(election.uuid, prepared, notice))
-  if (key === undefined) return askDesks(state).then(() => true)
-  const { contested, unconfirmed } = keyOf(state) ?? {}
+  const before = keyOf(state)
+  // Another tab may have enrolled since this page was drawn.
+  const isDone = isEnrolled(before) && state.isVoid !== true
+  if (prepared === undefined || isDone) return askDesks(state).then(() => true)
+  const key = newKey(election.uuid, prepared, notice)
+  const sent = before === undefined ? [] : sentKeys(before)
+  const unconfirmed = sent.length === 0 ? undefined : sent
+  const contested = before?.contested
   if (!keys.keep({ ...key, contested, unconfirmed, isSpent: false, desk, desks: all })) return false
-  // The browser can bring this page back from its history after the key was sent.
+  // The browser can bring this page back from its history.
   state.prepared = undefined
   const returnTo = location.origin + location.pathname + location.search
   location.assign((await clientOf(visit)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }))
   return true
+}
+
+/** The keys that a desk may have, the newest first. A desk can have stored an entry whose receipt never arrived. */
+export function sentKeys(key: Key): NonNullable<Key['unconfirmed']> {
+  const { code, nonce, entry, receipts, unconfirmed = [] } = key
+  const isKnown = unconfirmed.some((one) => one.nonce === nonce)
+  if (isKnown || key.isSpent === false || key.letter !== undefined) return unconfirmed
+  const all = [{ code, nonce, entry, receipts }, ...unconfirmed]
+  // Tries without an answer must not push out a key with a receipt.
+  const dropped = all.findLast((one) => one.receipts.length === 0 && one !== all[0]) ?? all.at(-1)
+  return all.length > UNCONFIRMED_MAX ? all.filter((one) => one !== dropped) : all
 }
 
 function newKey(election: string, { credential, ...rest }: PreparedLogIn, { contact }: DeskNotice): Key {
@@ -151,6 +170,7 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
   try {
     const client = await clientOf(visit)
     token = 'token' in logIn ? logIn.token : await client.takeToken({ desk, reference: logIn.reference })
+    await state.pause(TOKEN_SECOND_MS)
     if (!markAsSent(state, key.nonce, token))
       return show({
         kind: 'refused',
@@ -191,6 +211,9 @@ function markAsSent(state: State, nonce: string, token: string): boolean {
   return true
 }
 
+/** Tokens have their times in whole seconds. After this pause, any new token is later than the voter's. */
+const TOKEN_SECOND_MS = 1100
+
 /** Refusals after which the same log-in can still succeed. */
 const PASSING: ReadonlySet<DeskFailure['code']> = new Set(['busy', 'provider-down', 'unreachable'])
 
@@ -226,13 +249,13 @@ function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: r
 
 /** The key after a hand-in that has failed. `doubting` has the hosts of the desks whose refusals leave it in doubt. */
 function spent(key: Key, handed: HandedIn, doubting: readonly string[]): Key {
-  const { code, nonce, entry, desk = '', unconfirmed = [] } = key
+  const { nonce, desk = '', unconfirmed = [] } = key
   const { receipts, hasMajority } = handed
   if (receipts.length === 0) return key
   const earlier = unconfirmed.filter((one) => one.nonce !== nonce)
   return {
     ...key,
-    unconfirmed: [{ code, nonce, entry, receipts }, ...earlier].slice(0, UNCONFIRMED_MAX),
+    unconfirmed: sentKeys({ ...key, receipts, unconfirmed: earlier }),
     // If most desks refuse, the log-in was bad, and their refusals say nothing against them.
     contested: hasMajority ? { desk, hosts: doubting } : key.contested,
   }

@@ -62,6 +62,8 @@ export interface State {
   arrival?: Arrival | undefined
   /** The log-in with which this page has sent an entry. Only this one can send it again. */
   sent?: { readonly nonce: string; readonly token: string }
+  /** Waits for some milliseconds. */
+  readonly pause: (ms: number) => Promise<void>
   /** What the network says of the key on this device. */
   status?: VoterStatus | undefined
   /** Whether voters with letters get keys in an exchange. */
@@ -83,7 +85,7 @@ export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key
   return keys.of(election.uuid)
 }
 
-/** The key with which the voter can still enrol or vote. */
+/** The key that can still be sent after the log-in for which it was made, or with which the voter can vote. */
 export function usableKey(state: State): Key | undefined {
   const key = keyOf(state)
   // A desk that has seen the entry could hand it in ahead of the voter, and then replace it (`enrolment/book.ts`).
@@ -91,9 +93,9 @@ export function usableKey(state: State): Key | undefined {
   return state.isVoid === true || isSpent ? undefined : key
 }
 
-/** Whether most enrolment desks have the key's entry, or an exchange may have the key. */
+/** Whether most enrolment desks have the key's entry, the roll has the key, or an exchange may have it. */
 export function isEnrolled(key: Key | undefined): key is Key {
-  return key !== undefined && (key.receipts.length > 0 || key.letter !== undefined)
+  return key !== undefined && (key.receipts.length > 0 || key.isFound === true || key.letter !== undefined)
 }
 
 /** The client with all that a log-in needs. */

@@ -14,7 +14,7 @@ import { privateKeyOf } from '../../support/ledger-builders.ts'
 import { anEnrolment, DESKS, type TestEnrolment } from '../../support/merged-desks.ts'
 import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
 
-const LIST = 'name,email\nEve,eve@x.example\nAda,ada@x.example\n'
+const LIST = 'name,votes,email\nEve,1,eve@x.example\nAda,1,ada@x.example\nMax,5,max@x.example\n'
 const VOTERS = unwrap(readVoterList(utf8(LIST)))
 
 const withoutProof = ({ proof: _, ...ticket }: HandedTicket): HandedTicket => ticket
@@ -156,6 +156,50 @@ describe('an entry that a cheating desk has altered', () => {
     const copy = await copyOfReserve()
     await handIn(copy)
     assert.deepEqual(holders(await merge(copy)), ['Ada', 'Ada'])
+  })
+
+  it("keeps a voter's place against a later log-in with her nonce that more desks hold", async () => {
+    await handIn(ada, [honest[0]!])
+    const eve = await loggedIn('eve', ada)
+    await handIn(eve)
+    assert.deepEqual(holders(await merge(eve)), ['Ada', 'Ada'])
+  })
+
+  describe('with tickets for two numbers of votes', () => {
+    beforeEach(async () => {
+      ada = await loggedIn('ada', await town.entry('ada', [town.ticket(0), town.ticket(4)]))
+    })
+
+    async function assertMaxLoses(max: Entry): Promise<void> {
+      await handIn(max)
+      const merged = await merge(max)
+      assert.deepEqual(holders(merged), ['Ada', undefined])
+      assert.deepEqual(merged.faults.find(({ code }) => code === 'ticket-shared')?.people, ['Max'])
+    }
+
+    it("does not give a voter's key the votes of a helper who logs in with her nonce", async () => {
+      await handIn(ada, [honest[0]!])
+      await assertMaxLoses(await loggedIn('max', ada))
+    })
+
+    it("does not give a voter's key the votes of a helper who copies her other ticket", async () => {
+      await handIn(ada, [honest[0]!])
+      await assertMaxLoses(await loggedIn('max', { ...stripped(ada), salt: '00'.repeat(32) }))
+    })
+
+    it('does not do either to a voter whose older device made no proofs', async () => {
+      await handIn(stripped(ada))
+      await assertMaxLoses(await loggedIn('max', stripped(ada)))
+      await assertMaxLoses(await loggedIn('max', { ...stripped(ada), salt: '00'.repeat(32) }))
+    })
+
+    it('does not remove a voter whose ticket a helper lists beside his own', async () => {
+      const tickets = [{ handed: withoutProof(ada.tickets[0]!) }, town.ticket(4)]
+      const listing = await town.entry('max', tickets)
+      const [earlier, later] = [await loggedIn('max', listing, -1), await loggedIn('max', listing)]
+      assert.deepEqual(holders(await merge(stripped(ada), later)), ['Ada', undefined])
+      assert.deepEqual(holders(await merge(ada, earlier)), ['Ada', undefined])
+    })
   })
 
   it('counts if older desks have stored it with false proofs or none', async () => {

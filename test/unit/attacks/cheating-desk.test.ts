@@ -85,6 +85,7 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
     }
     state = {
       keys,
+      pause: async () => {},
       election: { uuid: place.election },
       visit: { replace: () => {}, voter: async () => client },
     } as never

@@ -210,6 +210,26 @@ describe('psephos credentials enrol --log-in', () => {
       assert.equal(entries.length, 1)
     }))
 
+  it('takes a nonce that one desk has seen to no other desk, and keeps its credential', () =>
+    inTown([], async (town) => {
+      const nonces: (string | null)[] = []
+      const browser =
+        (next: Browser): Browser =>
+        (door, stop) => {
+          nonces.push(new URL(door).searchParams.get('nonce'))
+          return next(door, stop)
+        }
+      const stopping = browser(async (_, stop) => stop())
+      await withDesk(aDesk(town, []), async (desk) => {
+        await town.enrol(desk, stopping)
+        const first = readFileSync(town.path('mine.txt'), 'utf8')
+        const run = await withDesk(aDesk(town, []), (other) => town.enrol(other, browser(logIn)))
+        assert.equal(run.exitCode, 0, run.stderr)
+        assert.equal(new Set(nonces).size, 2)
+        assert.equal(readFileSync(/\S+\.unconfirmed-\w+/.exec(run.stderr)![0], 'utf8'), first)
+      })
+    }))
+
   it('does not say "enrolled" for one receipt of two, and keeps that credential beside the next one', () =>
     inTown([], async (town) => {
       const entries: Entry[] = []

@@ -82,8 +82,7 @@ function logIn(
 ): readonly Child[] {
   const { visit, prepared, failure } = state
   const texts = state.texts()
-  const key = usableKey(state)
-  if (key === undefined && prepared === undefined) {
+  if (prepared === undefined) {
     const again = actions(button(texts.tryAgain, () => askDesks(state), { id: 'ask' }))
     return failure === undefined
       ? [element('p', { class: 'waiting' }, texts.asking)]
@@ -94,9 +93,9 @@ function logIn(
     document.getElementById('not-stored')?.removeAttribute('hidden')
     visit.frame.say(texts.notStored)
   }
-  const hides = key?.hidesWhoVotes ?? prepared?.hidesWhoVotes
+  const hides = prepared.hidesWhoVotes
   return [
-    (key !== undefined || keyOf(state)?.isUnanswered === true) &&
+    (usableKey(state) !== undefined || keyOf(state)?.isUnanswered === true) &&
       element(
         'div',
         { class: 'panel' },
@@ -105,13 +104,13 @@ function logIn(
       ),
     lead(texts.until(until)),
     paragraph(texts.why),
-    paragraph(hides === true ? texts.hidden : texts.seen),
+    paragraph(hides ? texts.hidden : texts.seen),
     element('p', {}, texts.provider, ': ', foreign(notice.provider)),
     element('p', { id: 'not-stored', class: 'mistake', hidden: true }, texts.notStored),
     actions(button(texts.logIn, go, { id: 'log-in' })),
     notice.contact !== undefined && element('p', {}, texts.contact, ': ', foreign(notice.contact)),
     element('details', {}, element('summary', {}, texts.lostDevice), paragraph(texts.lostDeviceHelp)),
-    remains(state, { hides: hides === true }),
+    remains(state, { hides }),
     letterInstead(state),
   ]
 }

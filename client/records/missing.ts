@@ -1,7 +1,8 @@
 /**
  * Finds acts that the peers left out. Each act is certified by its block, but nobody signs a list of all acts. However, the certified record of the
- * election says which acts must exist: who published which part of the key, who signed the roll, who decrypted. Two kinds of acts do not show in the
- * record, so their absence cannot be detected: rolls that were replaced before one was accepted, and key shares of an attempt that a complaint ended.
+ * election says which acts must exist: who published which part of the key, who signed the roll, who decrypted. Some acts do not show in the
+ * record, so their absence cannot be detected: rolls and signatures that were replaced before a roll was accepted, paper totals that their
+ * registrar has corrected, and key shares of an attempt that a complaint ended.
  */
 import { assert, toHex } from '../../base/index.ts'
 import {

@@ -55,6 +55,29 @@ export function foreignRolls({ election, registrar }: Situation): readonly Signe
   return unsigned.length > 0 ? unsigned : rolls
 }
 
+/** Returns whether this clerk's signature stands under a roll that another registrar has published. */
+export function hasSignedForeign({ election, registrar }: Situation): boolean {
+  if (election === undefined || registrar === undefined) return false
+  return election.record.rolls.some(
+    (roll) =>
+      !equalBytes(roll.registrar, registrar) && roll.signers.some((one) => equalBytes(one, registrar)),
+  )
+}
+
+/** Returns whether another registrar has signed this clerk's roll, so that the ledger keeps that roll. */
+export function isCosigned({ election, registrar }: Situation): boolean {
+  if (election?.record.safeguards === undefined || registrar === undefined) return false
+  return election.record.rolls.some(
+    (roll) =>
+      equalBytes(roll.registrar, registrar) && roll.signers.some((one) => !equalBytes(one, registrar)),
+  )
+}
+
+/** A new signature withdraws the earlier one, so a clerk who has signed is not asked to sign again. */
+function toSign(id: 'codes' | 'compare', situation: Situation): Omit<Task, 'part'> {
+  return hasSignedForeign(situation) ? { ...todo(id), isOptional: true } : todo(id)
+}
+
 /** Whether another registrar has published codes, and this one has not. */
 function hasOthersCodes(situation: Situation): boolean {
   const { election, files } = situation
@@ -109,7 +132,7 @@ const codes: Rule = (situation) => {
   const own = rollsOf(election.record).find(({ hash }) => hash === files.roll)
   if (own?.signers.some((one) => equalBytes(one, registrar!))) return done('codes')
   if (election.record.roll !== undefined) return own ? done('codes') : blocked('codes', 'other-roll')
-  return files.voters === undefined ? blocked('codes', 'no-voters') : todo('codes')
+  return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', situation)
 }
 
 /** Any of the registrars can make the codes. */
@@ -127,7 +150,9 @@ const compare: Rule = (situation) => {
   const [roll] = foreignRolls(situation)
   if (roll === undefined || !isRegistrar(situation)) return undefined
   const hasSigned = roll.signers.some((one) => equalBytes(one, situation.registrar!))
-  return hasSigned || situation.election?.record.roll !== undefined ? done('compare') : todo('compare')
+  return hasSigned || situation.election?.record.roll !== undefined
+    ? done('compare')
+    : toSign('compare', situation)
 }
 
 const signatures: Rule = (situation) => {

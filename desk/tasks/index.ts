@@ -8,7 +8,14 @@ import { DURING } from './during.ts'
 import { MAIL_BEFORE, MAIL_DURING } from './mail.ts'
 import type { Situation, Task } from './task.ts'
 
-export { foreignRolls, mayMakeCodes, mayReplaceRoll, rollsOf } from './before.ts'
+export {
+  foreignRolls,
+  hasSignedForeign,
+  isCosigned,
+  mayMakeCodes,
+  mayReplaceRoll,
+  rollsOf,
+} from './before.ts'
 export type { DeskFiles, Obstacle, Situation, Task, TaskId } from './task.ts'
 
 /** Returns all tasks. The first one with the state `todo` that is not optional is what the clerk does next. */

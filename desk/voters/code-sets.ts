@@ -17,6 +17,16 @@ const NAME_DIGITS = 16
 /** A page can settle the sets while a replacement is at work. */
 const turns = new Turns()
 
+/** Makes `voters` the list of this election. Codes that were made from an earlier list keep that one. */
+export function useList(folder: ElectionFolder, voters: StoredList): Promise<void> {
+  return turns.take(async () => {
+    const { voters: earlier } = await folder.journal.read()
+    const hash = await hashInUse(folder)
+    if (hash !== undefined && earlier !== undefined) await noteSet(folder, hash, earlier)
+    await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
+  })
+}
+
 /** Keeps the codes in `directory` as a set that is not in use yet. `hash` is that of their roll. */
 export function keepCodes(
   folder: ElectionFolder,
@@ -60,11 +70,15 @@ async function switchTo(folder: ElectionFolder, hash: string): Promise<void> {
 }
 
 async function setAside(folder: ElectionFolder, voters: StoredList): Promise<void> {
-  const roll = await folder.roll()
-  if (roll === undefined) return
-  const hash = toHex((await readRoll(roll)).hash)
+  const hash = await hashInUse(folder)
+  if (hash === undefined) return
   await noteSet(folder, hash, voters)
   await rename(folder.credentials, directoryOf(folder, hash))
+}
+
+async function hashInUse(folder: ElectionFolder): Promise<string | undefined> {
+  const roll = await folder.roll()
+  return roll && toHex((await readRoll(roll)).hash)
 }
 
 /** A set keeps the list with which it was first noted. */

@@ -24,7 +24,7 @@ import { workReport } from '../frame/working.ts'
 import { isPassphrase, keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
-import { foreignRolls, mayMakeCodes, tasksOf } from '../tasks/index.ts'
+import { foreignRolls, hasSignedForeign, mayMakeCodes, tasksOf } from '../tasks/index.ts'
 import { keepRegister, keptPath, keptRegister } from './kept-register.ts'
 
 export const comparePage: Page = {
@@ -78,12 +78,14 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
     }
   const publisher = rolls.map((one) => situation.nameOf(one.publisher)).join(' / ')
   const twoLists = html`<p class="panel">${t.twoLists(publisher)}</p>`
+  const withdraws = html`<p class="panel">${t.withdraws}</p>`
   const ownCodes = html`<p><a href="${linkTo('codes', { election: uuid })}">${t.ownCodes}</a></p>`
   return {
     ...common,
     body: html`${workReport(visit, place)}${differencesHtml(visit, place)}
 <p>${comparing === 'sign' ? t.story(publisher, journal.voters.voters) : t.keepStory}</p>
 ${situation.files.roll === undefined || comparing === 'keep' ? undefined : twoLists}
+${hasSignedForeign(situation) ? withdraws : undefined}
 ${election.custody}
 <h2>${t.limits}</h2><p>${t.limitsStory(publisher)}</p><ul>${t.limitsList.map((one) => html`<li>${one}</li>`)}</ul>
 ${fileForm(

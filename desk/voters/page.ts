@@ -21,8 +21,9 @@ import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { namesText } from '../names.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
-import { mayReplaceRoll, type Situation } from '../tasks/index.ts'
+import { isCosigned, mayReplaceRoll, type Situation } from '../tasks/index.ts'
 import { optionsForm, optionsFrom } from './choices.ts'
+import { useList } from './code-sets.ts'
 import { differencesOf, type ListView, storeList, viewList } from './list.ts'
 import { replaceRoll } from './replace.ts'
 
@@ -161,9 +162,14 @@ ${taking(visit, election, voters.length, mistakes)}`,
 )}`
 }
 
+/** Whether a new list leads to new codes. A roll that another registrar has signed cannot be replaced. */
+function replacesRoll(situation: Situation): boolean {
+  return mayReplaceRoll(situation) && !isCosigned(situation)
+}
+
 /** The button that takes the list. If the list replaces a roll, it needs the registrar's key. */
 function taking({ texts }: Visit, { situation }: ElectionVisit, count: number, mistakes: Mistakes): Html {
-  if (!mayReplaceRoll(situation)) return actions(button(texts.voters.take(count), 'take'))
+  if (!replacesRoll(situation)) return actions(button(texts.voters.take(count), 'take'))
   return html`<p class="panel">${texts.codes.replaces}</p>${passphraseField(texts, 'registrar', mistakes)}
 ${actions(button(texts.codes.make(count), 'take'))}`
 }
@@ -233,13 +239,15 @@ async function taken(visit: Visit, election: ElectionVisit, sent: Form): Promise
   const { list } = await viewList(folder, offered)
   if (!list.ok) return { goTo }
   const voters = { ...offered, voters: list.value.voters.length }
-  if (!mayReplaceRoll(situation)) {
-    await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
+  if (!replacesRoll(situation)) {
+    await useList(folder, voters)
     return { goTo }
   }
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(visit.folder, 'registrar', passphrase)))
     return screenOf(visit, election, { passphrase: visit.texts.errors['passphrase-wrong']! })
+  // If the replacement fails, the clerk needs the new list to compare another registrar's roll.
+  await useList(folder, voters)
   await visit.work.begin(goTo, (person) => replaceRoll(visit, election, voters, person), passphrase)
   return { goTo }
 }

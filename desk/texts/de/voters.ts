@@ -83,7 +83,7 @@ export const CODES: Texts['codes'] = {
     'Geben Sie es nur den anderen Registerstellen, und nicht per gewöhnlicher E-Mail.',
   saveRegister: 'Register speichern',
   replaces:
-    'Diese Liste ersetzt Ihre frühere. Das Programm erzeugt neue Zugangscodes und löscht die alten. ' +
+    'Diese Liste ersetzt Ihre frühere. Das Programm erzeugt neue Zugangscodes. Die alten bleiben, bis eine Liste angenommen ist. ' +
     'Die anderen Registerstellen brauchen die neuen Dateien und müssen noch einmal unterschreiben.',
 }
 
@@ -108,6 +108,8 @@ export const COMPARE: Texts['compare'] = {
     'im Register Codes neben die falschen Namen setzen. ' +
       'Das fällt auf, wenn jemand erfährt, er habe auf Papier abgestimmt, obwohl das nicht stimmt.',
   ],
+  withdraws:
+    'Sie haben schon eine andere Liste unterschrieben. Wenn Sie diese unterschreiben, tritt sie an deren Stelle.',
   twoLists: (publisher) =>
     `Auch Sie haben ein Verzeichnis von Zugangscodes veröffentlicht, und nur eines kann gelten. Rufen Sie ${publisher} an, und einigen Sie sich auf eines. Wenn es das andere ist, unterschreiben Sie es hier; Ihre eigenen Zugangscodes sind dann wertlos.`,
   listFirst: 'Zum Vergleichen brauchen Sie eine eigene Liste der Wähler aus demselben Register.',

@@ -81,7 +81,7 @@ export const CODES = {
     'Give it only to the other registrars, and not by ordinary e-mail.') as string,
   saveRegister: 'Save the register',
   replaces:
-    ('This list replaces your earlier one. The desk makes new voting codes and deletes the old ones. ' +
+    ('This list replaces your earlier one. The desk makes new voting codes. It keeps the old ones until a list is accepted. ' +
       'The other registrars need the new files and must sign again.') as string,
 }
 
@@ -103,6 +103,7 @@ export const COMPARE = {
     ('put codes beside the wrong names in the register. ' +
       'This shows if a person who did not vote on paper is told that they did.') as string,
   ] as readonly string[],
+  withdraws: 'You have already signed another list. If you sign this one, it takes the place of that one.',
   twoLists: (publisher: string) =>
     `You have published a list of codes, too, and only one list can count. Call ${publisher} and agree on one. If it is theirs, sign it here; your own codes are worthless then.`,
   listFirst: 'To compare, you need a list of voters of your own, from the same register.',

@@ -82,7 +82,7 @@ export const CODES: Texts['codes'] = {
     'Entréguelo solo a los demás responsables, y no por correo electrónico corriente.',
   saveRegister: 'Guardar el registro',
   replaces:
-    'Esta lista sustituye a la anterior. El programa crea códigos de votación nuevos y borra los antiguos. ' +
+    'Esta lista sustituye a la anterior. El programa crea códigos de votación nuevos. Guarda los antiguos hasta que se acepte una lista. ' +
     'Los demás responsables necesitan los archivos nuevos y deben firmar otra vez.',
 }
 
@@ -106,6 +106,7 @@ export const COMPARE: Texts['compare'] = {
     'poner códigos junto a nombres equivocados en el registro. ' +
       'Se nota si a alguien se le dice que votó en papel y no es cierto.',
   ],
+  withdraws: 'Ya ha firmado otra lista. Si firma esta, sustituye a aquella.',
   twoLists: (publisher) =>
     `Usted también ha publicado una lista de códigos, y solo puede valer una. Llame a ${publisher} y pónganse de acuerdo en una. Si es la otra, fírmela aquí; sus propios códigos dejan entonces de valer.`,
   listFirst: 'Para comparar necesita una lista de votantes propia, sacada del mismo registro.',

@@ -84,7 +84,7 @@ export const CODES: Texts['codes'] = {
     'Ne le donnez qu’aux autres responsables, et pas par e-mail ordinaire.',
   saveRegister: 'Enregistrer le registre',
   replaces:
-    'Cette liste remplace la précédente. Le programme crée de nouveaux codes de vote et supprime les anciens. ' +
+    'Cette liste remplace la précédente. Le programme crée de nouveaux codes de vote. Il garde les anciens jusqu’à l’acceptation d’une liste. ' +
     'Les autres responsables ont besoin des nouveaux fichiers et doivent signer de nouveau.',
 }
 
@@ -109,6 +109,7 @@ export const COMPARE: Texts['compare'] = {
     'associer des codes aux mauvais noms dans le registre. ' +
       'Cela se voit si une personne apprend qu’elle a voté sur papier alors que c’est faux.',
   ],
+  withdraws: 'Vous avez déjà signé une autre liste. Si vous signez celle-ci, elle la remplace.',
   twoLists: (publisher) =>
     `Vous aussi, vous avez publié une liste de codes, et une seule peut compter. Appelez ${publisher} et mettez-vous d’accord sur une liste. Si c’est l’autre, signez-la ici ; vos propres codes ne valent alors plus rien.`,
   listFirst: 'Pour comparer, il vous faut votre propre liste des électeurs, tirée du même registre.',

@@ -1,8 +1,9 @@
 /** A registrar sees another one's roll on its way, and publishes it first under its own key. */
 import { strict as assert } from 'node:assert'
-import { readdir } from 'node:fs/promises'
+import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Transaction, withStep } from '../../../ledger/index.ts'
+import { toHex } from '../../../base/index.ts'
+import { splitRoll, type Transaction, withStep } from '../../../ledger/index.ts'
 import type { Stepped } from '../../../ledger/steps.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk.ts'
@@ -17,6 +18,7 @@ import {
   signed,
   type TestChain,
 } from '../../support/ledger-builders.ts'
+import { rollSignatureBy } from '../../support/roll-builders.ts'
 
 type AtADesk = Parameters<Parameters<typeof atADesk>[0]>[0]
 
@@ -40,7 +42,7 @@ function cheatCopies(chain: TestChain, batch: readonly Transaction[]): Uint8Arra
 }
 
 /** The clerk makes codes for three voters, and then corrects the list to four. */
-async function correctTheRoll(chain: TestChain, browser: Browser): Promise<void> {
+async function correctTheRoll(chain: TestChain, browser: Browser, meanwhile?: () => void): Promise<void> {
   const draft = aDraft({
     registrars: [keyOf('registrar 1'), keyOf(CHEAT)],
     registrarThreshold: 2,
@@ -57,6 +59,7 @@ async function correctTheRoll(chain: TestChain, browser: Browser): Promise<void>
   }
   await bring('name\nAda\nBen\nCy\n')
   await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
+  meanwhile?.()
   await bring('name\nAda\nBen\nCy\nDi\n')
 }
 
@@ -127,6 +130,27 @@ describe("a registrar that publishes a copy of another one's roll", () => {
         await assertHasCodes(desk, 3)
       },
       { protocolVersion: 4, sent },
+    )
+  })
+})
+
+describe('a registrar that signs a roll so that its author cannot replace it', () => {
+  it("does not keep the author's desk from taking the corrected list", async () => {
+    await atADesk(
+      async ({ chain, browser, folder }) => {
+        // The author's signature is withdrawn first, so that the cheat's signature does not accept the roll.
+        await correctTheRoll(chain, browser, () => {
+          const { hash } = recordOf(chain, uuid).rolls[0]!
+          const [chunk] = splitRoll(uuid, keyOf(CHEAT), aRoll(2), false)
+          cheatSends(chain, chunk!)
+          extend(chain, [rollSignatureBy(chain, uuid, 'registrar 1', 2)])
+          cheatSigns(chain, hash)
+        })
+        const journal = JSON.parse(await readFile(join(folder, 'elections', uuid, 'journal.json'), 'utf8'))
+        assert.equal(journal.voters.voters, 4)
+        assert.equal(journal.codeSets[toHex(recordOf(chain, uuid).rolls[0]!.hash)].voters, 3)
+      },
+      { protocolVersion: 4 },
     )
   })
 })

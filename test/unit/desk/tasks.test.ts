@@ -142,7 +142,8 @@ describe('the tasks of an election', () => {
     extend(chain, [rollSignatureBy(chain, uuid, 'registrar 3', 3)])
     assert.equal(lineOf(aSituation(chain, { voters: 4 }, third), 'compare'), 'compare: done')
     extend(chain, rollChunksBy(chain, uuid, 'registrar 2', 4))
-    assert.equal(lineOf(aSituation(chain, { voters: 4 }, third), 'compare'), 'compare: todo')
+    const task = tasksOf(aSituation(chain, { voters: 4 }, third)).find(({ id }) => id === 'compare')
+    assert.deepEqual([task?.state, task?.isOptional], ['todo', true])
   })
 
   it('never lead to codes or letters after the registrars have accepted another list', () => {

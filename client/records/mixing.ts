@@ -119,9 +119,10 @@ export function joinedWork(election: ElectionWithCeremony, acts: readonly Act[])
     if (standing === 'decryption')
       return [{ ...rest, kind: 'decrypted', text: `decrypted its part of the shuffled ballots${inParts}` }]
     const parts = length === 1 ? 'the first part' : `${length} parts`
+    const others = election.record.phase === 'decrypting' ? 'others are to follow' : 'the rest never came'
     const text =
       standing === 'going-on'
-        ? `published ${parts} of a shuffle or decryption; others are to follow`
+        ? `published ${parts} of a shuffle or decryption; ${others}`
         : `published a shuffle or decryption that does not count${inParts}`
     return [{ ...rest, text }]
   })

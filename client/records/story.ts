@@ -119,11 +119,14 @@ function passedOver(
   closing: number,
 ): readonly Placed[] {
   const { draft, mixing } = record
+  const lastShuffle = acts.findLastIndex(({ kind }) => kind === 'shuffled')
+  const whileShuffling = mixing?.turn === 0 ? acts.slice(0, lastShuffle + 1) : acts
   return (mixing?.faults ?? []).map((fault) => {
     const place = placeOfOwner(draft, ceremony, fault.owner)
     const text = faultOfMixing(draft, place, fault)
     const author = toHex(allTrustees(draft)[place]?.publicKey ?? new Uint8Array())
-    const cause = acts.findLastIndex(({ kind, by }) => kind === 'mixingPart' && by?.publicKey === author)
+    const earlier = fault.kind === 'false-shuffle' ? whileShuffling : acts
+    const cause = earlier.findLastIndex(({ kind, by }) => kind === 'mixingPart' && by?.publicKey === author)
     if (fault.kind !== 'silent' && cause >= 0) return after(acts, cause, 'passedOver', text)
     const next = acts.findIndex((act) => act.height >= closing)
     return {

@@ -99,7 +99,7 @@ async function look(state: State): Promise<void> {
   news(state)
 }
 
-/** Takes up a key that too few desks had confirmed, if it is on the roll all the same. */
+/** Takes up a key that has too few receipts, if it is on the roll all the same. */
 export async function findUnconfirmed(state: State): Promise<void> {
   const key = keyOf(state)
   if (key === undefined || (isEnrolled(key) && key.unconfirmed === undefined)) return

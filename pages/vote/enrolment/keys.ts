@@ -40,11 +40,11 @@ export interface Key {
   /** Whether the page has no answers of the desks to the entry that it sent. */
   readonly isUnanswered?: boolean | undefined
   /**
-   * Keys of this device that were sent, but that too few desks have confirmed; the newest first. One of them may get
+   * Keys of this device that were sent, but that have too few receipts; the newest first. One of them may get
    * on the roll.
    */
   readonly unconfirmed?: readonly Pick<Key, 'code' | 'nonce' | 'entry' | 'receipts'>[] | undefined
-  /** Whether the key was found on the roll, although too few desks had confirmed it. */
+  /** Whether the key was found on the roll, although it has too few receipts. */
   readonly isFound?: boolean | undefined
   /** Whom to ask for help with the log-in. */
   readonly contact?: string | undefined

@@ -66,6 +66,10 @@ export const FACTS_PAUSE_MS = 5_000
 export const UNFINDABLE_MAX = 50
 /** Characters of a line of evidence: an entry, or the terms with all exchanges and keys. */
 export const EVIDENCE_LINE_MAX: number = 8 << 20
+/** Maximum number of notes of one kind about a desk's file. A cheating desk could cause one with each line. */
+export const DESK_NOTES_MAX = 10
+/** Maximum length of a text from a desk's file in a report. */
+export const QUOTE_LENGTH_MAX = 200
 /** Ballots of an exchange that are handed in together. */
 export const BALLOTS_AT_ONCE = 64
 /** Milliseconds between two looks at the exchanges. Each is open for an hour or so. */

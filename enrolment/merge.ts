@@ -1,20 +1,22 @@
 /**
  * Merges the evidence of all desks. Each entry has a log-in that the identity provider has signed, so a desk cannot
  * invent or change one. What most desks agree on counts as the terms of the election and as the provider's keys, and
- * decides between entries (`standing.ts`). The result depends only on the files and the list of voters.
+ * decides between entries (`standing.ts`). A file with other terms gives only a note. The result depends only on the
+ * files and the list of voters.
  */
 import { createHash } from 'node:crypto'
-import type { JWK } from 'jose'
-import { calendarTime, fromHex } from '../base/index.ts'
+import { fromHex } from '../base/index.ts'
 import { OfficeError } from '../office/error.ts'
 import type { VoterList } from '../office/index.ts'
+import { agreeingFiles, commonKeys, otherTerms, termsDiffer } from './agreement.ts'
 import { EntryCheck, readEntry } from './entry.ts'
 import { type EvidenceHead, readEntries, readHead } from './evidence.ts'
-import { withAgreedNames } from './names.ts'
+import { DESK_NOTES_MAX } from './limits.ts'
+import { quoted, withAgreedNames } from './names.ts'
 import { type Listed, missingColumn, People } from './people.ts'
 import { type Found, standingEntries } from './standing.ts'
-import { exchangesOf, type Terms, termsText } from './terms.ts'
-import { keyId, ProviderKeys } from './token.ts'
+import { exchangesOf, type Terms } from './terms.ts'
+import { ProviderKeys } from './token.ts'
 
 /** A person on a roll, with the credential or ticket that stands there. */
 export interface Enrollee {
@@ -44,7 +46,7 @@ export interface MergeFault {
 export interface Merged {
   readonly terms: Terms
   readonly electionName: string
-  /** The registrars whose desks' files were read. */
+  /** The registrars whose desks' files count. */
   readonly desks: readonly string[]
   readonly people: People
   /** Who is on the roll of the election, or on those of its exchanges, by the ids (UUID) of these. */
@@ -59,28 +61,25 @@ export interface MergeSteps {
   readonly onEntry?: (done: number) => void
   /** Public keys of the election's registrars in hexadecimal, if the caller has read them from the network. */
   readonly registrars?: readonly string[] | undefined
+  /** Names the registrar with this key, if the caller has read the names from the network. */
+  readonly registrarName?: ((key: string) => string) | undefined
 }
 
 /** Merges files of {@link writeEvidence}. */
 export async function mergeEvidence(
   paths: readonly string[],
   voters: VoterList,
-  { onEntry, registrars }: MergeSteps = {},
+  { onEntry, ...known }: MergeSteps = {},
 ): Promise<Merged> {
-  // In an order that does not depend on the command.
-  const files = (await Promise.all(paths.map(async (path) => ({ path, head: await readHead(path) })))).sort(
-    (a, b) => (a.head.key.registrar < b.head.key.registrar ? -1 : 1),
-  )
-  refuseDoubles(files)
-  refuseStrangers(files, registrars)
-  const heads = withAgreedNames(files.map(({ head }) => head))
-  const { terms, faults: differing } = commonTerms(heads)
+  const { files, faults: differing } = await countingFiles(paths, known)
+  const heads = files.map(({ head }) => head)
+  const { terms } = heads[0]!
   const { keys, faults: unknownKeys } = commonKeys(heads)
   const missing = missingColumn(voters, terms.person)
   if (missing !== undefined)
     throw new OfficeError(
       'column-missing',
-      `the list of voters has no column "${missing}", which the desks compare with log-ins`,
+      `the list of voters has no column "${quoted(missing)}", which the desks compare with log-ins`,
     )
   const people = new People(voters, terms.person, terms.assignsAddresses)
   const check = new EntryCheck(terms, people, new ProviderKeys(keys))
@@ -92,7 +91,7 @@ export async function mergeEvidence(
     const replaced = new Set<Listed>()
     for await (const kept of readEntries(path)) {
       const found = await judge(kept.entry, check, entries)
-      if (typeof found === 'string') refused.set(found, (refused.get(found) ?? 0) + 1)
+      if (typeof found === 'string') countReason(refused, quoted(found))
       else found.files.add(file)
       if (typeof found !== 'string' && kept.hasReplaced === true) replaced.add(found.person)
       onEntry?.(++done)
@@ -114,11 +113,51 @@ export async function mergeEvidence(
   }
 }
 
+/** Returns the files with the terms of most desks, and a note on each other one. */
+async function countingFiles(
+  paths: readonly string[],
+  { registrars, registrarName }: MergeSteps,
+): Promise<{ readonly files: readonly File[]; readonly faults: readonly MergeFault[] }> {
+  // In an order that does not depend on the command.
+  const all = (await Promise.all(paths.map(async (path) => ({ path, head: await readHead(path) })))).sort(
+    (a, b) => (a.head.key.registrar < b.head.key.registrar ? -1 : 1),
+  )
+  refuseDoubles(all)
+  refuseStrangers(all, registrars)
+  const named = (files: readonly File[]): readonly EvidenceHead[] =>
+    withAgreedNames(files.map(({ head }) => head)).map((head) => ({
+      ...head,
+      registrar: registrarName?.(head.key.registrar) ?? head.registrar,
+    }))
+  const agreeing = agreeingFiles(all)
+  if (agreeing.length === 0) throw termsDiffer(named(all))
+  const heads = named(agreeing)
+  const faults: MergeFault[] = []
+  for (const [i, head] of named(all).entries()) {
+    if (agreeing.includes(all[i]!)) continue
+    // Otherwise a forged first line would put an honest desk out of the count.
+    await verifyEvidence(all[i]!.path)
+    faults.push(otherTerms(heads[0]!, head))
+  }
+  return { files: agreeing.map(({ path }, i) => ({ path, head: heads[i]! })), faults }
+}
+
+/** Reads a file to its end, where the desk's signature is. Fails if it is incomplete or was altered. */
+export async function verifyEvidence(path: string): Promise<void> {
+  const entries = readEntries(path)
+  while ((await entries.next()).done !== true);
+}
+
+function countReason(counts: Map<string, number>, reason: string): void {
+  const kept = counts.has(reason) || counts.size < DESK_NOTES_MAX ? reason : 'other reasons'
+  counts.set(kept, (counts.get(kept) ?? 0) + 1)
+}
+
 /** Returns the name of the election that most files give. */
 function commonName(heads: readonly EvidenceHead[]): string {
   const names = heads.map(({ electionName }) => electionName)
   const times = (name: string): number => names.filter((other) => other === name).length
-  return names.toSorted((one, other) => times(other) - times(one))[0]!
+  return quoted(names.toSorted((one, other) => times(other) - times(one))[0]!)
 }
 
 /** Returns the entry, or why it does not count. An entry that several desks have is verified once. */
@@ -159,7 +198,8 @@ function refuseDoubles(files: readonly File[]): void {
   const { path, head } = double
   throw new OfficeError(
     'evidence-twice',
-    `${path} is the second file from the desk of ${head.registrar}; give the newer one only, so that each desk counts once`,
+    `${path} is the second file from the desk of ${quoted(head.registrar)}; give the newer one only, ` +
+      'so that each desk counts once',
   )
 }
 
@@ -180,80 +220,6 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
         'registrars',
     )
   }
-}
-
-/** The terms that more than half of the desks have. */
-function commonTerms(heads: readonly EvidenceHead[]): {
-  readonly terms: Terms
-  readonly faults: readonly MergeFault[]
-} {
-  const texts = heads.map(({ terms }) => termsText(terms))
-  const most = texts.find((text) => 2 * texts.filter((other) => other === text).length > texts.length)
-  if (most === undefined) {
-    const [first, other] = [heads[0]!, heads[texts.findIndex((text) => text !== texts[0])]!]
-    throw new OfficeError(
-      'terms-differ',
-      `the desks do not have the same settings: ${differenceText(first, other)}. Ask the registrars which is right; at least one desk must be corrected and export again`,
-    )
-  }
-  const usual = heads[texts.indexOf(most)]!
-  const faults = heads.flatMap((head, i): readonly MergeFault[] =>
-    texts[i] === most
-      ? []
-      : [
-          {
-            ...{ code: 'other-terms', desk: head.registrar, people: [] },
-            detail: `it has other settings than most desks, which count: ${differenceText(usual, head)}`,
-          },
-        ],
-  )
-  return { terms: usual.terms, faults }
-}
-
-function differenceText(one: EvidenceHead, other: EvidenceHead): string {
-  const [a, b] = [one, other].map(({ terms }) => JSON.parse(termsText(terms)) as Record<string, unknown>) as [
-    Record<string, unknown>,
-    Record<string, unknown>,
-  ]
-  const name = Object.keys(a).find((key) => JSON.stringify(a[key]) !== JSON.stringify(b[key])) ?? ''
-  const shown = (value: unknown): string =>
-    typeof value === 'number'
-      ? new Date(calendarTime(Math.max(0, value))).toISOString()
-      : JSON.stringify(value).slice(0, 200)
-  return `${name} is ${shown(a[name])} at ${one.registrar}, and ${shown(b[name])} at ${other.registrar}`
-}
-
-/** The keys of the provider that more than half of the desks have seen. */
-function commonKeys(heads: readonly EvidenceHead[]): {
-  readonly keys: readonly JWK[]
-  readonly faults: readonly MergeFault[]
-} {
-  const seen = new Map<string, { readonly key: JWK; readonly by: string[]; readonly kids: Set<unknown> }>()
-  for (const { providerKeys, registrar } of heads)
-    for (const [id, key] of new Map(new ProviderKeys(providerKeys).all.map((one) => [keyId(one), one]))) {
-      const known = seen.get(id) ?? { key, by: [], kids: new Set() }
-      known.by.push(registrar)
-      known.kids.add(key.kid)
-      seen.set(id, known)
-    }
-  const isCommon = ({ by }: { readonly by: readonly string[] }): boolean => 2 * by.length > heads.length
-  return {
-    keys: [...seen.values()].filter(isCommon).map(({ key, kids }) => bareKey(key, kids.size === 1)),
-    faults: [...seen.values()]
-      .filter((one) => !isCommon(one))
-      .flatMap(({ key, by }) =>
-        by.map((desk) => ({
-          ...({ code: 'other-keys', desk, people: [] } as const),
-          detail: `it has a key of the identity provider that most desks have never seen (${key.kid ?? 'without a name'}), so log-ins signed with it do not count`,
-        })),
-      ),
-  }
-}
-
-/** Keeps only what the desks agree on. With another name or use, one desk could make a key fit no log-in. */
-function bareKey(key: JWK, isNameCommon: boolean): JWK {
-  const kept = ['kty', 'n', 'e', 'crv', 'x', 'y', ...(isNameCommon ? ['kid'] : [])]
-  return Object.fromEntries(Object.entries(key).filter(([name]) => kept.includes(name)))
 }
 
 /** A desk cannot prove this, so each has its own list: a cheating one cannot hide a name among many false ones. */

@@ -1,8 +1,16 @@
 /** Names the desks in a report. A desk writes its own file, so it could bear the name of another registrar. */
+import { printable } from '../office/text.ts'
 import type { EvidenceHead } from './evidence.ts'
+import { QUOTE_LENGTH_MAX } from './limits.ts'
 
 /** Number of hexadecimal digits of a key that follow a doubtful name. */
 const KEY_DIGITS = 16
+
+/** Makes a text from a desk's file fit for a report: one short line without control characters. */
+export function quoted(text: string): string {
+  const line = printable(text.slice(0, QUOTE_LENGTH_MAX)).replace(/[\n\t\u2028\u2029]/g, ' ')
+  return text.length > QUOTE_LENGTH_MAX ? `${line}...` : line
+}
 
 /**
  * Gives each file the name that most files have for its registrar's key. If the files disagree without a majority, or
@@ -10,7 +18,7 @@ const KEY_DIGITS = 16
  */
 export function withAgreedNames(heads: readonly EvidenceHead[]): readonly EvidenceHead[] {
   const agreed = heads.map((head) => agreedName(head, heads))
-  const names = heads.map(({ registrar }, i) => agreed[i] ?? registrar)
+  const names = heads.map(({ registrar }, i) => quoted(agreed[i] ?? registrar))
   return heads.map((head, i) => {
     const name = names[i]!
     const isClear = agreed[i] !== undefined && names.indexOf(name) === names.lastIndexOf(name)

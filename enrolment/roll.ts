@@ -26,6 +26,8 @@ export interface MakeRollOptions extends VoterOptions {
   readonly letters?: readonly string[]
   /** Public keys of the election's registrars in hexadecimal, if the caller has read them from the network. */
   readonly registrars?: readonly string[]
+  /** Names the registrar with this key, if the caller has read the names from the network. */
+  readonly registrarName?: (key: string) => string
 }
 
 export interface WrittenRoll {
@@ -68,9 +70,15 @@ export async function makeRolls(
   const tell = slowProgress(desk)
   const merged = await mergeEvidence(files, list, {
     registrars: options.registrars,
+    registrarName: options.registrarName,
     onEntry: (done) => tell(() => `entries: ${done} verified`),
   })
   const { terms, people, faults, enrolled, desks, electionName } = merged
+  if (2 * desks.length <= terms.audiences.length)
+    desk.warn(
+      `The election has ${terms.audiences.length} enrolment desks, but the files of only ${desks.length} count. ` +
+        'A cheating desk could decide the roll: get the other files before you publish or sign it.',
+    )
   if (enrolled === 0)
     throw new OfficeError(
       'nobody-enrolled',

@@ -3,18 +3,27 @@
  * the folder `enrolment` of the election, and are made anew when a file is brought.
  */
 import { randomUUID } from 'node:crypto'
-import { cp, mkdir, readdir, rename, rm } from 'node:fs/promises'
+import { cp, mkdir, readdir, rename, rm, stat } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
-import { readHead } from '../../enrolment/evidence.ts'
+import { calendarTime } from '../../base/index.ts'
+import { agreeingFiles } from '../../enrolment/agreement.ts'
+import { type EvidenceHead, readHead } from '../../enrolment/evidence.ts'
+import { type MergeFault, verifyEvidence } from '../../enrolment/merge.ts'
+import { quoted } from '../../enrolment/names.ts'
 import { makeRolls } from '../../enrolment/roll.ts'
 import { createDirectory } from '../../node/file-system.ts'
 import { exists } from '../../node/home/home.ts'
 import type { Desk } from '../../office/desk.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
+import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { JsonFile } from '../folder/json-file.ts'
+import { type Brought, STANDINGS, type Standing, standingOf } from './standing.ts'
+
+/** Maximum number of people that a stored fault names. */
+const NAMES_MAX = 1_000
 
 /** A list to sign: that of the election, or of one of its exchanges. */
 export interface MadeRoll {
@@ -30,8 +39,14 @@ export interface Counted {
   readonly isExchange: boolean
   /** When the voters can no longer log in, in milliseconds since 1970. */
   readonly closesAt: number
-  /** When the last file was brought. */
+  /** The time at or after which the files of most desks were brought. */
   readonly at: number
+  /** Whether the files are enough to sign. Undefined if an earlier release counted them. */
+  readonly standing?: Standing
+  /** The keys of the registrars whose files are missing, or are from before the end. */
+  readonly awaited?: readonly string[]
+  /** When each file was brought, by its registrar's key. */
+  readonly brought?: Readonly<Record<string, number>>
   /** The names of the registrars whose desks have told what they have. */
   readonly desks: readonly string[]
   readonly enrolled: number
@@ -47,6 +62,9 @@ const COUNTED: z.ZodType<Counted> = z.object({
   lists: z.string().default(''),
   isExchange: z.boolean().default(false),
   ...{ closesAt: z.number().default(0), at: z.number().default(0) },
+  standing: z.enum(STANDINGS).exactOptional(),
+  awaited: z.array(z.string()).exactOptional(),
+  brought: z.record(z.string(), z.number()).exactOptional(),
   desks: z.array(z.string()).default([]),
   ...{ enrolled: z.int().default(0), eligible: z.int().default(0) },
   rolls: z.array(z.object({ election: z.string(), voters: z.int() })).default([]),
@@ -54,8 +72,9 @@ const COUNTED: z.ZodType<Counted> = z.object({
   faults: z.array(z.string()).default([]),
 })
 
+// Earlier releases stored faults of any length.
 const fileOf = ({ path }: ElectionFolder): JsonFile<Counted> =>
-  new JsonFile(join(path, 'enrolment.json'), COUNTED, { version: 1 })
+  new JsonFile(join(path, 'enrolment.json'), COUNTED, { version: 1 }, VOTERS_BYTES_MAX)
 
 const folderOf = ({ path }: ElectionFolder): string => join(path, 'enrolment')
 
@@ -71,8 +90,11 @@ export function exchangesWithVoters({
   closesAt,
   isExchange,
   rolls,
+  standing = 'agreed',
 }: Counted): readonly string[] | undefined {
-  return isExchange && at >= closesAt ? rolls.map(({ election }) => election) : undefined
+  return isExchange && standing === 'agreed' && at >= closesAt
+    ? rolls.map(({ election }) => election)
+    : undefined
 }
 
 /** The values that the desks' evidence must match. */
@@ -80,9 +102,18 @@ export interface Expected {
   readonly voters: StoredList
   /** Public keys of the election's registrars, in hexadecimal. */
   readonly registrars: readonly string[]
+  readonly registrarName: (key: string) => string
 }
 
-/** Stores the evidence of a desk, in place of an earlier file of the same desk, and counts again. A file that does not fit the others is not kept. */
+interface Stored extends Brought {
+  readonly path: string
+  readonly head: EvidenceHead
+}
+
+/**
+ * Stores the evidence of a desk, in place of an earlier file of the same registrar, and counts again. A file that
+ * differs from the others is kept, too, because the next file can show that it is the honest one.
+ */
 export async function bringEvidence(
   folder: ElectionFolder,
   bytes: Uint8Array,
@@ -91,48 +122,120 @@ export async function bringEvidence(
 ): Promise<void> {
   const directory = folderOf(folder)
   await makePrivateDirectory(directory)
-  const draft = join(directory, `.${randomUUID()}`)
-  await replaceFile(draft, bytes, 0o600)
+  const path = join(directory, `.${randomUUID()}`)
+  await replaceFile(path, bytes, 0o600)
   try {
-    const { terms, key } = await readHead(draft)
-    if (terms.election !== folder.uuid)
-      throw new OfficeError('evidence-invalid', `this is the evidence for election ${terms.election}`)
-    const name = `${key.publicKey.slice(0, 32)}.evidence`
-    const others = (await readdir(directory)).filter((one) => one.endsWith('.evidence') && one !== name)
-    await countAgain(folder, [draft, ...others.map((one) => join(directory, one))], expected, desk)
-    await rename(draft, join(directory, name))
+    const head = await readHead(path)
+    const { registrar } = head.key
+    if (head.terms.election !== folder.uuid)
+      throw new OfficeError(
+        'evidence-invalid',
+        `this is the evidence for election ${quoted(head.terms.election)}`,
+      )
+    if (!expected.registrars.includes(registrar))
+      throw new OfficeError('evidence-invalid', `the key ${registrar} is no registrar of this election`)
+    await verifyEvidence(path)
+    const stored = await storedFiles(folder, expected)
+    const others = stored.filter((one) => one.registrar !== registrar)
+    const counted = await count(
+      folder,
+      [...others, { path, head, registrar, at: Date.now() }],
+      expected,
+      desk,
+    )
+    // The file keeps the name that an earlier release gave it.
+    const earlier = stored.find((one) => one.registrar === registrar)
+    await rename(path, earlier?.path ?? join(directory, `${registrar}.evidence`))
+    await keepCount(folder, counted)
   } finally {
-    await rm(draft, { force: true })
+    await rm(path, { force: true })
   }
 }
 
-async function countAgain(
-  folder: ElectionFolder,
-  files: readonly string[],
-  { voters, registrars }: Expected,
-  desk: Desk,
-): Promise<void> {
+/** Counts the stored files again. */
+export async function countAgain(folder: ElectionFolder, expected: Expected, desk: Desk): Promise<Counted> {
+  return keepCount(folder, await count(folder, await storedFiles(folder, expected), expected, desk))
+}
+
+/** Notes the clerk's word that no more files will come. */
+export async function confirmCount(folder: ElectionFolder): Promise<void> {
+  await fileOf(folder).change((counted) => ({ ...counted, standing: 'agreed' }))
+}
+
+async function storedFiles(folder: ElectionFolder, { registrars }: Expected): Promise<readonly Stored[]> {
   const directory = folderOf(folder)
-  const { closesAt, exchanges } = (await readHead(files[0]!)).terms
+  const counted = await fileOf(folder).read()
+  const names = (await readdir(directory)).filter((name) => name.endsWith('.evidence'))
+  const files = await Promise.all(
+    names.map(async (name) => {
+      const path = join(directory, name)
+      const head = await readHead(path)
+      const { registrar } = head.key
+      const at = counted.brought?.[registrar] ?? Math.min(counted.at, (await stat(path)).mtimeMs)
+      return { path, head, registrar, at }
+    }),
+  )
+  // An earlier release also stored files of keys that are no registrars.
+  return files.filter(({ registrar }) => registrars.includes(registrar))
+}
+
+async function count(
+  folder: ElectionFolder,
+  all: readonly Stored[],
+  { voters, registrars, registrarName }: Expected,
+  desk: Desk,
+): Promise<Counted> {
+  const brought = Object.fromEntries(all.map(({ registrar, at }) => [registrar, at]))
+  const empty = COUNTED.parse({ version: 1, brought, eligible: voters.voters })
+  const agreeing = agreeingFiles(all)
+  const terms = agreeing[0]?.head.terms
+  if (terms === undefined)
+    return { ...empty, standing: 'differing', awaited: registrars.filter((key) => !(key in brought)) }
   const lists = `lists-${randomUUID()}`
-  const out = join(directory, lists)
-  const options = { ...voters.options, voters: join(folder.path, voters.file), out, registrars }
-  const made = await makeRolls(files, options, desk).catch((error: unknown) => {
+  const out = join(folderOf(folder), lists)
+  const options = {
+    ...voters.options,
+    voters: join(folder.path, voters.file),
+    out,
+    registrars,
+    registrarName,
+  }
+  const paths = all.map(({ path }) => path)
+  const made = await makeRolls(paths, options, desk).catch((error: unknown) => {
     if (error instanceof OfficeError && error.code === 'nobody-enrolled') return undefined
     throw error
   })
-  const counted: Counted = {
-    ...{ version: 1, lists, isExchange: exchanges.length > 0, closesAt, at: Date.now() },
-    ...{ desks: made?.desks ?? [], enrolled: made?.enrolled ?? 0, eligible: made?.eligible ?? voters.voters },
-    rolls: (made?.rolls ?? []).map(({ election, voters: count }) => ({ election, voters: count })),
-    hasMissing: made?.missing !== undefined,
-    faults: (made?.faults ?? []).map(({ desk: of, detail, people }) =>
-      [of, detail, people.join(', ')].filter((part) => part !== undefined && part !== '').join(': '),
-    ),
+  return {
+    ...empty,
+    ...standingOf({ all, agreeing, terms, hasFaults: made?.faults.length !== 0 }, registrars),
+    lists,
+    isExchange: terms.exchanges.length > 0,
+    closesAt: calendarTime(Math.max(0, terms.closesAt)),
+    desks: registrars.filter((key) => agreeing.some(({ registrar }) => registrar === key)).map(registrarName),
+    ...(made && {
+      enrolled: made.enrolled,
+      eligible: made.eligible,
+      rolls: made.rolls.map(({ election, voters }) => ({ election, voters })),
+      hasMissing: made.missing !== undefined,
+      faults: made.faults.map(faultText),
+    }),
   }
+}
+
+function faultText({ desk = '', detail, people }: MergeFault): string {
+  const names = people.slice(0, NAMES_MAX)
+  if (people.length > NAMES_MAX)
+    names.push(`and ${people.length - NAMES_MAX} more (psephos enrolment roll names all)`)
+  return [desk, detail, names.join(', ')].filter((part) => part !== '').join(': ')
+}
+
+async function keepCount(folder: ElectionFolder, counted: Counted): Promise<Counted> {
+  const directory = folderOf(folder)
   await fileOf(folder).change(() => counted)
   for (const name of await readdir(directory))
-    if (name.startsWith('lists-') && name !== lists) await rm(join(directory, name), { recursive: true })
+    if (name.startsWith('lists-') && name !== counted.lists)
+      await rm(join(directory, name), { recursive: true })
+  return counted
 }
 
 /** The path of a list to sign. */

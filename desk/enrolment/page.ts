@@ -1,5 +1,5 @@
 /** Who has enrolled: brings what the enrolment desks have, says who is missing, and signs the lists when enrolment is over. */
-import { toHex } from '../../base/index.ts'
+import { fromHex, toHex } from '../../base/index.ts'
 import type { Desk } from '../../office/desk.ts'
 import { orFail } from '../../office/error.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
@@ -9,8 +9,19 @@ import { publishRollFile, readRoll, signRollFile } from '../../office/voters/rol
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
+import type { StoredList } from '../folder/election.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, field, fileForm, form, hidden, passphraseField, readyText } from '../frame/parts.ts'
+import {
+  actions,
+  button,
+  choices,
+  field,
+  fileForm,
+  form,
+  hidden,
+  passphraseField,
+  readyText,
+} from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
@@ -18,7 +29,17 @@ import { namesText } from '../names.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
 import { dateText, timeText } from '../times.ts'
-import { bringEvidence, type Counted, countedIn, keepRoll, missingPath, rollPath } from './evidence.ts'
+import {
+  bringEvidence,
+  type Counted,
+  confirmCount,
+  countAgain,
+  countedIn,
+  type Expected,
+  keepRoll,
+  missingPath,
+  rollPath,
+} from './evidence.ts'
 
 export const enrolmentPage: Page = {
   path: 'enrolment',
@@ -74,29 +95,61 @@ ${actions(button(t.bring, 'bring', counted !== undefined && now > counted.closes
 function countedHtml({ texts, now }: Visit, { uuid, name }: ElectionVisit, counted: Counted): Html {
   const t = texts.enrolment
   const { enrolled, eligible, desks, at, closesAt, faults, hasMissing } = counted
+  if (counted.standing === 'differing') return html`<p class="panel">${texts.errors['terms-differ']}</p>`
   const until = dateText(texts, closesAt)
   const isOpen = now < closesAt
   return html`<p class="lead">${t.counted(enrolled, eligible)}</p>
 <p class="quiet">${t.asOf(namesText(texts, desks), timeText(texts, at, now))} ${isOpen ? t.until(until) : t.over(until)}</p>
 ${hasMissing ? html`<p><a class="button secondary" href="${linkTo('missing', { election: uuid })}">${t.saveMissing}</a></p>` : undefined}
 ${hasMissing && isOpen ? html`<details><summary>${t.remind}</summary>${readyText(texts, 'reminder', t.remind, t.reminder(name, until))}</details>` : undefined}
-${faults.length === 0 ? undefined : html`<div class="panel"><h3>${t.faults}</h3><ul lang="en" dir="ltr">${faults.map((fault) => html`<li>${fault}</li>`)}</ul></div>`}`
+${faults.length === 0 ? undefined : html`<div class="panel"><h2>${t.faults}</h2>${faultList(faults)}</div>`}`
+}
+
+function faultList(faults: readonly string[]): Html {
+  return html`<ul lang="en" dir="ltr">${faults.map((fault) => html`<li>${fault}</li>`)}</ul>`
+}
+
+function expectedOf({ reading, situation }: ElectionVisit, voters: StoredList): Expected {
+  const registrars = reading.value!.record.draft.registrars.map(toHex)
+  return { voters, registrars, registrarName: (key) => situation.nameOf(fromHex(key)!) }
+}
+
+/** Whether the clerk must confirm that no more files will come. */
+function isDoubtful({ reading }: ElectionVisit, { standing, desks }: Counted): boolean {
+  if (standing !== undefined) return standing === 'doubtful'
+  return desks.length < reading.value!.record.draft.registrars.length
+}
+
+function isSignable({ standing, at, closesAt, rolls }: Counted, now: number): boolean {
+  return standing !== 'differing' && standing !== 'few' && rolls.length > 0 && Math.min(now, at) >= closesAt
 }
 
 function signing(
   { texts, now }: Visit,
-  { uuid, custody }: ElectionVisit,
-  { closesAt, at, rolls, enrolled }: Counted,
+  election: ElectionVisit,
+  counted: Counted,
   mistakes: Mistakes,
 ): Html | undefined {
+  const { uuid, custody, situation } = election
+  const { closesAt, at, rolls, enrolled, standing, awaited = [] } = counted
   const t = texts.enrolment
-  if (now < closesAt) return undefined
+  const names = awaited.map((key) => situation.nameOf(fromHex(key)!))
+  const missing = names.length === 0 ? undefined : html`<p>${t.awaited(namesText(texts, names))}</p>`
+  if (standing === 'differing' || standing === 'few')
+    return html`<div class="panel"><p>${t.few}</p>${missing}</div>`
+  if (now < closesAt) return missing
   // The desks take entries until the end, so earlier files can lack some.
   if (at < closesAt) return html`<p class="panel">${t.bringAgain}</p>`
-  if (rolls.length === 0) return html`<p class="panel">${t.nobody}</p>`
+  if (rolls.length === 0) return html`${missing}<p class="panel">${t.nobody}</p>`
+  const options = [
+    { value: 'yes', text: t.completeYes },
+    { value: 'no', text: t.completeNo },
+  ]
+  const question = { name: 'complete', legend: t.complete, hint: t.completeHint, value: '', options }
   return form(
     'enrolment',
     html`${custody}<h2>${t.signTitle}</h2><p>${t.signStory(enrolled)}</p>${hidden('election', uuid)}
+${missing}${isDoubtful(election, counted) ? choices(question, mistakes) : undefined}
 ${passphraseField(texts, 'registrar', mistakes)}
 ${actions(button(t.sign, 'sign'))}`,
   )
@@ -112,32 +165,43 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const task = tasksOf(situation).find(({ id }) => id === 'enrolment')
   const isDone = task !== undefined && task.state !== 'todo'
   if (voters === undefined || election.reading.value === undefined || isDone) return { goTo: place }
+  const expected = expectedOf(election, voters)
   if (sent.text('does') !== 'sign') {
     const file = await sent.file('evidence')
     if (file === undefined) return screenOf(visit, election, { evidence: texts.enrolment.noFile })
-    const registrars = election.reading.value.record.draft.registrars.map(toHex)
-    await work.begin(place, (person) =>
-      bringEvidence(folder, file.bytes, { voters, registrars }, { ...person, warn: () => {} }),
-    )
+    await work.begin(place, (person) => bringEvidence(folder, file.bytes, expected, quiet(person)))
     return { goTo: place }
   }
-  const counted = await countedIn(folder)
-  if (counted === undefined || now < counted.closesAt || counted.at < counted.closesAt) return { goTo: place }
+  const seen = await countedIn(folder)
+  if (seen === undefined || !isSignable(seen, now)) return { goTo: place }
+  const isComplete = sent.text('complete') === 'yes'
+  if (isDoubtful(election, seen) && !isComplete)
+    return screenOf(visit, election, { complete: texts.enrolment.incomplete })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
     return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
   await work.begin(
     place,
     async (person) => {
+      // An earlier release took the dates from the last file, and did not count the desks.
+      const counted = seen.standing === undefined ? await countAgain(folder, expected, quiet(person)) : seen
+      if (!isSignable(counted, now) || counted.enrolled !== seen.enrolled) return
+      if (isDoubtful(election, counted) && !isComplete) return
       for (const roll of counted.rolls)
         await signOnce(visit, roll.election, rollPath(folder, counted, roll), person)
       await keepRoll(folder, counted)
+      await confirmCount(folder)
       // With the election, the desk forgets what it has read of the exchanges.
       visit.town!.forget(uuid)
     },
     passphrase,
   )
   return { goTo: place }
+}
+
+/** The page shows what the files say, so warnings would repeat it. */
+function quiet(person: Desk): Desk {
+  return { ...person, warn: () => {} }
 }
 
 /**

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { dirname } from 'node:path'
 import type * as z from 'zod'
-import { unicodeJson } from '../../base/index.ts'
+import { unicodeJson, utf8 } from '../../base/index.ts'
 import { exists } from '../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../office/files.ts'
@@ -42,8 +42,9 @@ export class JsonFile<T extends object> {
     const turn = turns.get(this.path) ?? Promise.resolve()
     const changed = turn.then(async () => {
       const next = update(await this.read())
+      const bytes = this.#readable(next)
       await makePrivateDirectory(dirname(this.path))
-      await replaceFile(this.path, `${JSON.stringify(next, null, 2)}\n`, 0o600)
+      await replaceFile(this.path, bytes, 0o600)
       return next
     })
     turns.set(
@@ -51,6 +52,17 @@ export class JsonFile<T extends object> {
       changed.catch(() => undefined),
     )
     return changed
+  }
+
+  /** Returns the bytes for a content. Fails if `read` would refuse them, because no page could mend the file then. */
+  #readable(content: T): Uint8Array {
+    const bytes = utf8(`${JSON.stringify(content, null, 2)}\n`)
+    const unchanged = `${this.path} was not changed, because`
+    if (bytes.length > this.#bytesMax)
+      throw new OfficeError('file-too-large', `${unchanged} it would be larger than ${this.#bytesMax} bytes`)
+    if (!this.#schema.safeParse(unicodeJson(bytes)).success)
+      throw new OfficeError('content-invalid', `${unchanged} the desk could not read the new content`)
+    return bytes
   }
 }
 

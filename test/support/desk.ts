@@ -128,6 +128,8 @@ export interface SceneOptions {
   readonly protocolVersion?: number
   /** The number of administrators in the network. Default: 1. */
   readonly administrators?: number
+  /** The number of registrars in the network. Default: 2. */
+  readonly registrars?: number
   /** Called with each batch that the desk sends, before the network checks it. */
   readonly sent?: (batch: readonly Transaction[], chain: TestChain) => void
   /** Called when the network has taken transactions, before the desk gets the answer. */
@@ -142,6 +144,7 @@ export function atADesk(
     start = startDesk,
     protocolVersion,
     administrators = 1,
+    registrars = 2,
     sent,
     taken,
   }: SceneOptions = {},
@@ -149,7 +152,7 @@ export function atADesk(
   return inTemporaryDirectory(async (directory) => {
     const version = protocolVersion === undefined ? {} : { protocolVersion }
     const chain = aChain(
-      aGenesis({ trustees: [aTrustee('trustee 1')], registrars: 2, administrators, ...version }),
+      aGenesis({ trustees: [aTrustee('trustee 1')], registrars, administrators, ...version }),
     )
     extend(chain, [])
     const submit: Lies['submit'] = (batch) => {

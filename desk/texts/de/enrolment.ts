@@ -52,6 +52,15 @@ export const ENROLMENT: Texts['enrolment'] = {
   bringAgain:
     'Die Anmeldung ist zu Ende, aber diese Dateien sind älter. Übernehmen Sie neue von allen Diensten, damit niemand fehlt, der sich am Schluss angemeldet hat.',
   nobody: 'Niemand hat sich angemeldet, deshalb gibt es kein Verzeichnis zu unterschreiben.',
+  few: 'Sie können unterschreiben, wenn die Dateien von mehr als der Hälfte der Anmeldedienste übereinstimmen.',
+  awaited: (names) => `Eine aktuelle Datei fehlt von: ${names}.`,
+  complete: 'Haben Sie alle Dateien übernommen, die Sie bekommen können?',
+  completeHint:
+    'Ein Dienst allein könnte Personen hinzufügen oder weglassen. ' +
+    'Fragen Sie die anderen Registerstellen, ob sie einen Dienst betreiben.',
+  completeYes: 'Ja, die anderen haben keinen Dienst oder können keine Datei liefern',
+  completeNo: 'Nein, oder ich weiß es nicht',
+  incomplete: 'Übernehmen Sie die fehlenden Dateien, oder bestätigen Sie, dass es keine weiteren gibt.',
   signTitle: 'Das Verzeichnis unterschreiben',
   signStory: (count) =>
     `Wähler im Verzeichnis: ${count}. Alle Registerstellen bekommen aus denselben Dateien dasselbe Verzeichnis. Wenn genug von ihnen es unterschrieben haben, kann niemand es mehr ändern.`,

@@ -54,6 +54,14 @@ export const ENROLMENT = {
   bringAgain:
     'Enrolment is over, but these files are older. Bring new ones from all desks, so that nobody is missing who enrolled at the end.',
   nobody: 'Nobody has enrolled, so there is no list to sign.',
+  few: 'You can sign when the files of more than half of the enrolment desks agree.',
+  awaited: (names: string): string => `A current file is missing from: ${names}.`,
+  complete: 'Have you brought all the files that you can get?',
+  completeHint:
+    'One desk alone could add voters or leave them out. Ask the other registrars whether they run a desk.',
+  completeYes: 'Yes, the others have no desk or cannot give a file',
+  completeNo: 'No, or I do not know',
+  incomplete: 'Bring the missing files, or confirm that there are no more.',
   signTitle: 'Sign the list',
   signStory: (count: number): string =>
     `Voters on the list: ${count}. All registrars get the same list from the same files. When enough of them have signed it, nobody can change it.`,

@@ -54,6 +54,14 @@ export const ENROLMENT: Texts['enrolment'] = {
   bringAgain:
     'La inscripción ha terminado, pero estos archivos son anteriores. Incorpore archivos nuevos de todos los servicios, para que no falte nadie que se inscribió al final.',
   nobody: 'Nadie se ha inscrito, así que no hay ninguna lista que firmar.',
+  few: 'Podrá firmar cuando coincidan los archivos de más de la mitad de los servicios de inscripción.',
+  awaited: (names) => `Falta un archivo actual de: ${names}.`,
+  complete: '¿Ha incorporado todos los archivos que puede conseguir?',
+  completeHint:
+    'Un solo servicio podría añadir u omitir votantes. Pregunte a los demás responsables si tienen un servicio.',
+  completeYes: 'Sí, los demás no tienen servicio o no pueden dar un archivo',
+  completeNo: 'No, o no lo sé',
+  incomplete: 'Incorpore los archivos que faltan o confirme que no hay más.',
   signTitle: 'Firmar la lista',
   signStory: (count) =>
     `Votantes en la lista: ${count}. Con los mismos archivos, todos los responsables obtienen la misma lista. Cuando la hayan firmado suficientes, nadie podrá cambiarla.`,

@@ -53,6 +53,15 @@ export const ENROLMENT: Texts['enrolment'] = {
   bringAgain:
     'L’inscription est terminée, mais ces fichiers sont plus anciens. Apportez-en de nouveaux de tous les services, pour que personne ne manque parmi les derniers inscrits.',
   nobody: 'Personne ne s’est inscrit : il n’y a pas de liste à signer.',
+  few: 'Vous pourrez signer quand les fichiers de plus de la moitié des services d’inscription concorderont.',
+  awaited: (names) => `Il manque un fichier à jour de : ${names}.`,
+  complete: 'Avez-vous apporté tous les fichiers que vous pouvez obtenir ?',
+  completeHint:
+    'Un service seul pourrait ajouter ou omettre des électeurs. ' +
+    'Demandez aux autres responsables s’ils gèrent un service.',
+  completeYes: 'Oui, les autres n’ont pas de service ou ne peuvent pas fournir de fichier',
+  completeNo: 'Non, ou je ne sais pas',
+  incomplete: 'Apportez les fichiers manquants, ou confirmez qu’il n’y en a pas d’autres.',
   signTitle: 'Signer la liste',
   signStory: (count) =>
     `Électeurs sur la liste : ${count}. Avec les mêmes fichiers, tous les responsables obtiennent la même liste. Quand assez d’entre eux l’ont signée, personne ne peut plus la changer.`,

@@ -118,9 +118,19 @@ describe('an election whose voters log in, at the desk', () => {
       assert.doesNotMatch(missing.text, /Ada/)
       const over = await bring(['ada', 'ben'], Date.now() - 60_000)
       assert.match(over.text, /2 of 3 voters have enrolled.*Sign and publish/s)
-      const wrong = await browser.send('enrolment', { election, does: 'sign', passphrase: 'wrong' })
+      const wrong = await browser.send('enrolment', {
+        election,
+        does: 'sign',
+        complete: 'yes',
+        passphrase: 'wrong',
+      })
       assert.match(wrong.text, /passphrase/)
-      const done = await browser.send('enrolment', { election, does: 'sign', passphrase: PASSPHRASE })
+      const done = await browser.send('enrolment', {
+        election,
+        does: 'sign',
+        complete: 'yes',
+        passphrase: PASSPHRASE,
+      })
       assert.match(done.text, /You have signed this list/)
       const [roll] = recordOf(chain, election).rolls
       assert.equal(roll?.signers.length, 1)
@@ -150,7 +160,12 @@ describe('an election whose voters log in, at the desk', () => {
         const evidence = await someEvidence(place, ['ada', 'ben'], Date.now() - 60_000, 'registrar 1', json)
         const brought = await browser.send('enrolment', { election, does: 'bring', evidence })
         assert.match(brought.text, /2 of 3 voters have enrolled.*Sign and publish/s)
-        const done = await browser.send('enrolment', { election, does: 'sign', passphrase: PASSPHRASE })
+        const done = await browser.send('enrolment', {
+          election,
+          does: 'sign',
+          complete: 'yes',
+          passphrase: PASSPHRASE,
+        })
         assert.match(done.text, /You have signed this list/)
         assert.equal(recordOf(chain, reserve!.uuid).rolls[0]?.signers.length, 1)
       },
@@ -175,7 +190,7 @@ describe('an election whose voters log in, at the desk', () => {
       const bring = (evidence: Uint8Array) => browser.send('enrolment', { election, does: 'bring', evidence })
       assert.match((await bring(Buffer.from(good))).text, /1 of 3 voters/)
       const later = await someEvidence(place, ['ben'], closesAt + 1000, 'registrar 2')
-      assert.match((await bring(later)).text, /different settings.*1 of 3 voters/s)
+      assert.match((await bring(later)).text, /different settings.*more than half/s)
       const fitting = await someEvidence(place, ['ben'], closesAt, 'registrar 2')
       assert.doesNotMatch((await bring(fitting)).text, /different settings/)
     }))

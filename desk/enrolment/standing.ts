@@ -1,0 +1,46 @@
+/**
+ * Decides whether the files are enough to sign. The network names the registrars, but not those that run a desk: only
+ * the files say how many desks there are. So the clerk confirms it, unless the files of most registrars agree.
+ */
+import type { Terms } from '../../enrolment/terms.ts'
+
+/**
+ * `differing`: no terms have a majority of the files. `few`: the files of most desks are needed. `doubtful`: a missing
+ * file could change the list, so the clerk must confirm that there is none.
+ */
+export const STANDINGS = ['differing', 'few', 'doubtful', 'agreed'] as const
+export type Standing = (typeof STANDINGS)[number]
+
+/** The file of a registrar's desk. */
+export interface Brought {
+  /** The registrar's public key in hexadecimal. */
+  readonly registrar: string
+  /** When it was brought, in milliseconds since 1970. */
+  readonly at: number
+}
+
+interface Files {
+  readonly all: readonly Brought[]
+  /** The files with the terms of most files. */
+  readonly agreeing: readonly Brought[]
+  readonly terms: Terms
+  readonly hasFaults: boolean
+}
+
+/** Returns the standing, the time that the files of most desks reach, and the registrars whose files are awaited. */
+export function standingOf(
+  { all, agreeing, terms, hasFaults }: Files,
+  registrars: readonly string[],
+): { readonly standing: Standing; readonly at: number; readonly awaited: readonly string[] } {
+  // Each desk has one client id at the provider.
+  const desks = Math.max(all.length, Math.min(terms.audiences.length, registrars.length))
+  const times = agreeing.map(({ at }) => at).sort((a, b) => b - a)
+  const at = times[Math.floor(desks / 2)]
+  // A file from before the end can lack entries.
+  const current = agreeing.filter((one) => one.at >= terms.closesAt || times[0]! < terms.closesAt)
+  const settled = [...current, ...all.filter((one) => !agreeing.includes(one))]
+  const awaited = registrars.filter((key) => !settled.some(({ registrar }) => registrar === key))
+  if (at === undefined) return { standing: 'few', at: times[0]!, awaited }
+  const isSure = awaited.length === 0 || (2 * current.length > registrars.length && !hasFaults)
+  return { standing: isSure ? 'agreed' : 'doubtful', at, awaited }
+}

@@ -1,0 +1,212 @@
+/** One enrolment desk of three writes what it likes into its file, and an honest registrar merges the files. */
+import { strict as assert } from 'node:assert'
+import { createHash } from 'node:crypto'
+import { readdir, readFile, rename, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import * as z from 'zod'
+import { toHex, unwrap, utf8 } from '../../../base/index.ts'
+import { sign } from '../../../crypto/index.ts'
+import { JsonFile } from '../../../desk/folder/json-file.ts'
+import type { EvidenceHead } from '../../../enrolment/evidence.ts'
+import { type Merged, mergeEvidence } from '../../../enrolment/merge.ts'
+import type { Terms } from '../../../enrolment/terms.ts'
+import { readVoterList } from '../../../office/index.ts'
+import { atADesk, PASSPHRASE } from '../../support/desk.ts'
+import { aDraftAtTheDesk, WRITTEN } from '../../support/desk-drafts.ts'
+import { someEvidence } from '../../support/desk-evidence.ts'
+import { aDeskKey } from '../../support/enrolment-desk.ts'
+import { keyOf, privateKeyOf, recordOf } from '../../support/ledger-builders.ts'
+import { anEnrolment, DESKS, type DeskContents, type TestEnrolment } from '../../support/merged-desks.ts'
+import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+
+const LIST = 'Name;Email\nAda;ada@x.example\nBen;ben@x.example\nCy;cy@x.example\n'
+const DAY_MS = 86_400_000
+
+type Changes = Partial<Omit<EvidenceHead, 'terms'>> & { readonly terms?: Partial<Terms> }
+
+/** Makes a file into that of a registrar's desk, in an election with three desks. */
+function fileOf(number: number, file: Uint8Array, changes: Changes = {}): Buffer {
+  const [first, ...entries] = Buffer.from(file).toString().trim().split('\n').slice(0, -1)
+  const head = JSON.parse(first!) as EvidenceHead
+  const registrar = `registrar ${number}`
+  const terms = { ...head.terms, audiences: ['desk', 'second', 'third'], ...changes.terms }
+  const { privateKey, ...key } = aDeskKey(terms.network, terms.election, privateKeyOf(registrar), 9e12)
+  // JSON.stringify cannot write a value that is nested so deeply.
+  const nested = '['.repeat(100_000) + ']'.repeat(100_000)
+  const line = JSON.stringify({ ...head, key, registrar, ...changes, terms }).replace('"NESTED"', nested)
+  const text = `${[line, ...entries].join('\n')}\n`
+  const hash = createHash('sha256').update(text).digest('hex')
+  const signature = toHex(sign(utf8(`psephos/enrolment-evidence/1|${hash}`), privateKey))
+  return Buffer.from(`${text}${JSON.stringify({ entries: entries.length, signature })}\n`)
+}
+
+interface Clerk {
+  /** The folder of the election. */
+  readonly path: string
+  evidence(people: readonly string[], closesAt?: number): Promise<Uint8Array>
+  bring(file: Uint8Array): Promise<string>
+  /** Sends the form for signing, and returns whether the network has a list then. */
+  signs(fields?: Readonly<Record<string, string>>): Promise<boolean>
+}
+
+function withClerk(use: (clerk: Clerk) => Promise<void>): Promise<void> {
+  return atADesk(
+    async ({ browser, chain, folder }) => {
+      const election = await aDraftAtTheDesk(browser, { access: 'log-in' })
+      await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+      const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(LIST) })
+      await browser.send('voters', {
+        election,
+        does: 'take',
+        seen: /name="seen" value="(\w+)"/.exec(page.text)![1]!,
+      })
+      const over = Date.now() - DAY_MS
+      await use({
+        path: join(folder, 'elections', election),
+        evidence: (people, closesAt = over) =>
+          someEvidence({ network: toHex(chain.networkId), election }, people, closesAt),
+        bring: async (evidence) =>
+          (await browser.send('enrolment', { election, does: 'bring', evidence })).text,
+        signs: async (fields) => {
+          await browser.send('enrolment', { election, does: 'sign', passphrase: PASSPHRASE, ...fields })
+          return recordOf(chain, election).rolls.length > 0
+        },
+      })
+    },
+    { registrars: 3 },
+  )
+}
+
+async function changeCount(path: string, change: (stored: Record<string, unknown>) => object): Promise<void> {
+  const file = join(path, 'enrolment.json')
+  await writeFile(file, JSON.stringify(change(JSON.parse(await readFile(file, 'utf8')))))
+}
+
+describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
+  it('signs the list of the honest files although the false one came first', () =>
+    withClerk(async ({ evidence, bring, signs }) => {
+      const [honest, invented] = [await evidence(['ada']), await evidence(['ada', 'ben', 'cy'])]
+      const lone = await bring(fileOf(3, invented, { registrar: 'All of them', terms: { opensAt: 1 } }))
+      assert.doesNotMatch(lone, /All of them|Sign and publish/)
+      assert.equal(await signs({ complete: 'yes' }), false)
+      assert.match(await bring(fileOf(1, honest)), /different settings/)
+      assert.equal(await signs({ complete: 'yes' }), false)
+      assert.match(
+        await bring(fileOf(2, honest)),
+        /1 of 3 voters.*<h2>Look at this.*registrar 3: it has other/s,
+      )
+      assert.equal(await signs(), true)
+    }))
+
+  it('takes the word of the clerk, not of a file, that the election has one desk', () =>
+    withClerk(async ({ evidence, bring, signs }) => {
+      const page = await bring(fileOf(3, await evidence(['ada']), { terms: { audiences: ['desk'] } }))
+      assert.match(page, /missing from: registrar 1, registrar 2/)
+      assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
+    }))
+
+  it('asks for the third file if one of two hides a key of the provider', () =>
+    withClerk(async ({ evidence, bring, signs }) => {
+      const honest = await evidence(['ada'])
+      await bring(fileOf(1, honest))
+      assert.match(await bring(fileOf(3, honest, { providerKeys: [] })), /missing from: registrar 2/)
+      assert.match(await bring(fileOf(2, honest)), /1 of 3 voters/)
+      assert.equal(await signs(), true)
+    }))
+
+  it('does not end enrolment at the time of an outvoted file', () =>
+    withClerk(async ({ evidence, bring, signs }) => {
+      const honest = await evidence(['ada'], Date.now() + DAY_MS)
+      for (const number of [1, 2]) await bring(fileOf(number, honest))
+      assert.match(await bring(fileOf(3, honest, { terms: { closesAt: 1 } })), /Voters can log in until/)
+      assert.equal(await signs({ complete: 'yes' }), false)
+    }))
+
+  it('needs files of most desks from after the end, and does not wait for the last one', () =>
+    withClerk(async ({ path, evidence, bring, signs }) => {
+      const honest = await evidence(['ada'])
+      for (const number of [1, 2]) await bring(fileOf(number, honest))
+      const brought = Object.fromEntries([1, 2].map((number) => [toHex(keyOf(`registrar ${number}`)), 1]))
+      await changeCount(path, (stored) => ({ ...stored, at: 1, brought }))
+      assert.match(await bring(fileOf(3, honest)), /these files are older/)
+      assert.equal(await signs({ complete: 'yes' }), false)
+      await bring(fileOf(1, honest))
+      assert.equal(await signs(), true)
+    }))
+
+  it('goes on working after huge texts, broken characters and times beyond the calendar', () =>
+    withClerk(async ({ path, evidence, bring, signs }) => {
+      const honest = await evidence(['ada'])
+      assert.match(await bring(fileOf(3, honest, { terms: { closesAt: 1e300 } })), /Bring this file/)
+      for (const number of [1, 2]) await bring(fileOf(number, honest))
+      const many = Array.from({ length: 500 }, (_, i) => ({ kty: 'EC', x: `${i}`, kid: '\ud800<b>' }))
+      const providerKeys = [{ kty: 'EC', kid: 'k'.repeat(2_200_000) }, { kty: 'RSA', n: 'NESTED' }, ...many]
+      assert.match(await bring(fileOf(3, honest, { providerKeys })), /&lt;b&gt;.*501 such keys/s)
+      assert.ok((await readFile(join(path, 'enrolment.json'))).length < 10_000)
+      assert.equal(await signs(), true)
+    }))
+
+  it("keeps an honest file against a forged one with that desk's key", () =>
+    withClerk(async ({ evidence, bring, signs }) => {
+      const honest = await evidence(['ada'])
+      const own = fileOf(1, honest)
+      await bring(own)
+      await bring(fileOf(2, honest))
+      assert.match(await bring(Buffer.from(own.toString().replace('"third"', '"other"'))), /damaged/)
+      assert.equal(await signs(), true)
+    }))
+
+  for (const [audiences, isSigned] of [
+    [['desk'], true],
+    [['desk', 'second'], false],
+  ] as const)
+    it(`counts the one file that an earlier release stored again, with ${audiences.length} desks in it`, () =>
+      withClerk(async ({ path, evidence, bring, signs }) => {
+        await bring(fileOf(1, await evidence(['ada']), { terms: { audiences } }))
+        const directory = join(path, 'enrolment')
+        const name = (await readdir(directory)).find((one) => one.endsWith('.evidence'))!
+        await rename(join(directory, name), join(directory, `${'0'.repeat(32)}.evidence`))
+        await changeCount(path, ({ brought: _, standing: __, awaited: ___, ...stored }) => stored)
+        assert.equal(await signs({ complete: 'yes' }), isSigned)
+      }))
+})
+
+describe('merging, with the file of a cheating enrolment desk', () => {
+  let town: TestEnrolment
+  before(() => {
+    town = anEnrolment()
+  })
+
+  function merge(contents: (desk: string) => DeskContents): Promise<Merged> {
+    return inTemporaryDirectory(async (directory) => {
+      const files = await Promise.all(DESKS.map((desk) => town.evidence(directory, desk, contents(desk))))
+      return mergeEvidence(files, unwrap(readVoterList(utf8(LIST))))
+    })
+  }
+
+  it('takes only a short note of one line from an outvoted file', async () => {
+    const [ada, ben] = [await town.entry('ada', [town.ticket(0)]), await town.entry('ben', [town.ticket(0)])]
+    const text = '\n\u001b[2J\u202e'.repeat(10_000)
+    const head = { registrar: text, terms: { ...town.terms, issuer: text } }
+    const { enrolled, desks, faults } = await merge((desk) =>
+      desk === 'Sparta' ? { entries: [ben], head } : { entries: [ada] },
+    )
+    assert.deepEqual([enrolled, desks.length, faults.map(({ code }) => code)], [1, 2, ['other-terms']])
+    assert.match(`${faults[0]!.desk}${faults[0]!.detail}`, /^\P{C}{1,1000}$/u)
+  })
+})
+
+describe('a JSON file of the desk', () => {
+  it('refuses to write what it cannot read back', () =>
+    inTemporaryDirectory(async (directory) => {
+      const file = new JsonFile(
+        join(directory, 'file.json'),
+        z.object({ text: z.string().min(1) }),
+        { text: 'a' },
+        100,
+      )
+      await file.change(() => ({ text: 'b' }))
+      for (const text of ['é'.repeat(50), '']) await assert.rejects(file.change(() => ({ text })))
+      assert.deepEqual(await file.read(), { text: 'b' })
+    }))
+})

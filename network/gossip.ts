@@ -13,10 +13,18 @@ import {
   TopicValidatorResult,
 } from '@chainsafe/libp2p-gossipsub'
 import { fromHex, sha256HexOf, utf8 } from '../base/index.ts'
+import { createDeadline } from './deadline.ts'
 import * as limits from './limits.ts'
 import { topicName } from './names.ts'
 import { TOPIC_LIMITS } from './protocols.ts'
-import { type GossipHandler, NetworkError, type PeerName, type Topic, type Verdict } from './types.ts'
+import {
+  type GossipHandler,
+  type IsKept,
+  NetworkError,
+  type PeerName,
+  type Topic,
+  type Verdict,
+} from './types.ts'
 import { createVerdictQueue } from './verdict-queue.ts'
 import { type Sending, sendVotesFirst } from './votes-first.ts'
 
@@ -189,6 +197,7 @@ export function createGossip(
   networkId: Uint8Array,
   onVerdict: (from: PeerName, topic: Topic, verdict: Verdict) => void,
   onOverflow: (from: PeerName, topic: Topic) => void,
+  isKept?: IsKept,
 ): Gossip {
   const topicOf = new Map(TOPICS.map((topic) => [topicName(networkId, topic), topic]))
   const queues = new Map<Topic, ReturnType<typeof createVerdictQueue>>()
@@ -234,7 +243,13 @@ export function createGossip(
     subscribe: (topic, handler) => {
       queues.set(
         topic,
-        createVerdictQueue(handler, TOPIC_LIMITS[topic], (from) => onOverflow(from, topic)),
+        createVerdictQueue(
+          handler,
+          TOPIC_LIMITS[topic],
+          (from) => onOverflow(from, topic),
+          createDeadline,
+          isKept,
+        ),
       )
       if (isStarted) pubsub.subscribe(topicName(networkId, topic))
     },

@@ -22,6 +22,7 @@ import { createScores, type Scores } from './scores.ts'
 import { monotonic, protocolLimits } from './tuning.ts'
 import {
   type GossipHandler,
+  type IsKept,
   NetworkError,
   type Peer,
   type PeerName,
@@ -72,6 +73,7 @@ class Libp2pHost implements Libp2pTransport {
   readonly #book: AddressBook
   /** The peers to which connections are kept, each with the controller that ends this. */
   readonly #kept = new Map<PeerName, AbortController>()
+  readonly isKept: IsKept = (peer) => this.#kept.has(peer)
   readonly #members: Membership
   readonly #gossip: Gossip | undefined
   readonly #stopping = new AbortController()
@@ -100,7 +102,7 @@ class Libp2pHost implements Libp2pTransport {
       node,
       scores,
       book,
-      isImportant: (peer) => this.#kept.has(peer),
+      isImportant: this.isKept,
       stopping: signal,
       gossipCheckMs: options.tuning?.gossipCheckMs ?? GOSSIP_CHECK_MS,
       tuning: options.tuning,
@@ -120,6 +122,7 @@ class Libp2pHost implements Libp2pTransport {
           this.#log('gossip queue full', { from, topic })
           options.onOverflow?.(topic)
         },
+        this.isKept,
       )
   }
 
@@ -212,7 +215,7 @@ class Libp2pHost implements Libp2pTransport {
 
   handle(protocol: Protocol, handler: RequestHandler): void {
     const limits = protocolLimits(this.#options.tuning, protocol)
-    const admission = createAdmission(limits)
+    const admission = createAdmission(limits, this.isKept)
     const { signal } = this.#stopping
     const id = protocolId(this.#options.networkId, protocol)
     this.#node.libp2p
@@ -220,12 +223,17 @@ class Libp2pHost implements Libp2pTransport {
         id,
         async (stream, connection) => {
           const from = connection.remotePeer.toString()
-          const isAdmitted = admission.enter(from)
+          let isAdmitted = false
+          // A request takes its place only when it has arrived, because its sender decides how long that takes.
+          const admit: RequestHandler = (...request) => {
+            isAdmitted = admission.enter(from)
+            return (isAdmitted ? handler : refuseBusy)(...request)
+          }
           this.#members.wasOfUse(from)
           try {
             await serve(stream, {
               from,
-              handler: isAdmitted ? handler : refuseBusy,
+              handler: admit,
               limits,
               signal,
               onFailure: (error) => this.#log('request failed', { protocol, reason: String(error) }),

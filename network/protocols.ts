@@ -17,16 +17,17 @@ export interface ProtocolLimits {
   readonly isList: boolean
   /** The longest silence allowed: until the request has arrived, between chunks, and until a chunk is taken. */
   readonly idleMs: number
-  /** Requests that are answered at once, in total and for each peer. */
+  /** Requests that are answered at once: of all peers that are not kept, and of each peer. */
   readonly streams: number
   readonly streamsPerPeer: number
 }
 
 export interface TopicLimits {
   readonly payloadBytes: number
-  /** Messages that wait or are being judged. Further messages are ignored. One peer may have half of these places. */
+  /** Maximum messages that wait or are being judged, and their bytes. One peer may have half of each. */
   readonly messages: number
   readonly queuedBytes: number
+  /** Maximum messages that are judged at once. A quarter of these places is a reserve for kept peers. */
   readonly concurrency: number
 }
 
@@ -114,7 +115,7 @@ export const TOPIC_LIMITS: Readonly<Record<Topic, TopicLimits>> = {
     payloadBytes: limits.MAX_BATCH_BYTES,
     messages: 1024,
     queuedBytes: 32 * MIB,
-    concurrency: 16,
+    concurrency: 20,
   },
   // A round of 100 validators has 300 messages, and several rounds may arrive at once.
   // Some of the messages being judged wait for transactions that the node fetches.
@@ -128,7 +129,7 @@ export const TOPIC_LIMITS: Readonly<Record<Topic, TopicLimits>> = {
     payloadBytes: blocks.CERTIFIED_BLOCK.maxBytes,
     messages: 64,
     queuedBytes: 32 * MIB,
-    concurrency: 4,
+    concurrency: 8,
   },
 }
 

@@ -26,6 +26,9 @@ export type Protocol =
 /** A peer id in its text form. */
 export type PeerName = string
 
+/** Whether this host keeps a connection to a peer, as it does to validators. A stranger cannot become such a peer. */
+export type IsKept = (peer: PeerName) => boolean
+
 export interface Peer {
   readonly id: PeerName
   readonly addresses: readonly string[]
@@ -48,6 +51,8 @@ export interface Transport {
   start(): Promise<void>
   stop(): Promise<void>
   peers(): readonly Peer[]
+  /** If this is absent, no peer is kept. */
+  readonly isKept?: IsKept
   dial(address: string, signal?: AbortSignal): Promise<PeerName>
   subscribe(topic: Topic, handler: GossipHandler): void
   publish(topic: Topic, payload: Uint8Array): Promise<void>

@@ -205,9 +205,9 @@ export const PEER_MESSAGES_BURST = 4096
 export const RECALLED_CERTIFICATES = 16
 
 // ---- catching up ----------------------------------------------------------------------------------------------------
-/** Blocks by reference that are being completed. A height needs one, and one more for each round. */
+/** Maximum messages that wait for the transactions of their blocks, from all peers that are not kept. */
 export const MAX_ASSEMBLIES = 16
-/** How many of these one peer may have sent, so that it cannot block the fetching of others' blocks. */
+/** Maximum such messages from one peer, kept or not. A height needs one, and one more for each round. */
 export const MAX_ASSEMBLIES_PER_PEER = 4
 /** Complete blocks that are kept while their height may still need them: proposals of a few rounds. */
 export const MAX_WHOLE_BLOCKS = 4

@@ -4,8 +4,11 @@
  *
  * A peer forwards a block only after it has completed the block itself. So the sender has all transactions and is asked
  * first. If it is slow, other peers are asked, and each later sender of the block. If no peer has the transactions, the
- * node drops the block, and its round passes. Limits hold for the number of such blocks, in all and for each peer, and
- * for bytes, peers and time.
+ * node drops the block, and its round passes. Limits hold for bytes, peers and time.
+ *
+ * A message that waits here holds a place of its topic's queue, and its sender decides for how long. So each peer may
+ * have only a few waiting, and so may all strangers together. Kept peers, such as validators, depend on no stranger:
+ * they have their own places, do not join a stranger's fetch, and are not asked on a stranger's behalf.
  */
 import { setMaxListeners } from 'node:events'
 import { fromHex, RecentMap } from '../../base/index.ts'
@@ -37,41 +40,55 @@ export class Assembly {
   readonly #dependencies: AssemblyDependencies
   readonly #transactions: TransactionsById
   readonly #stopping = new AbortController()
-  /** The last blocks that are complete or being completed, by id. Several peers send the same block, repeatedly while its height lasts. */
-  readonly #recent = new RecentMap<Completion>(MAX_WHOLE_BLOCKS)
+  /** The last complete blocks, by id. Several peers send the same block, repeatedly while its height lasts. */
+  readonly #whole = new RecentMap<WholeBlock>(MAX_WHOLE_BLOCKS)
+  readonly #fetches = new Set<Fetch>()
   /** What was fetched for blocks that are still incomplete, by block id. Their next sender is asked for the rest. */
   readonly #partly = new RecentMap<ReadonlyMap<string, Decoded>>(MAX_WHOLE_BLOCKS)
   /** Milliseconds until a peer begins to answer, or in which it did not. The last answer counts for half. */
   readonly #answerMs = new RecentMap<number>(MAX_PEER_BUDGETS)
-  /** Number of blocks being fetched, by the peer that sent them. */
+  /** Number of messages that wait for a fetch, by the peer that sent them. */
   readonly #ofPeer = new Map<PeerName, number>()
-  #underWay = 0
 
   constructor(dependencies: AssemblyDependencies) {
     this.#dependencies = dependencies
     this.#transactions = new TransactionsById(dependencies)
-    setMaxListeners(2 * MAX_ASSEMBLIES, this.#stopping.signal)
+    // Each fetch adds a listener, and the limits for each peer bound their number.
+    setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
   }
 
-  /** Returns undefined if transactions are late or too many blocks are being fetched, and `false` if the sender should not have forwarded the block. */
-  complete(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
-    const { id, items } = block
-    const missing = missingFrom(block, this.#dependencies.find)
-    const known = this.#recent.get(id)
-    if (known !== undefined && (known.isWhole || missing.size > 0) && haveSameItems(known.items, items)) {
-      known.senders.add(from)
-      return known.whole
+  /**
+   * Returns undefined if transactions are late or too many messages wait, and `false` if the sender should not have
+   * forwarded the block.
+   */
+  async complete(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
+    const { find } = this.#dependencies
+    const known = this.#whole.get(block.id)
+    if (known !== undefined) return haveSameItems(known.transactions, block.items) && known
+    const missing = missingFrom(block, find)
+    if (missing.size === 0) return this.#resolve(block, find) ?? false
+    const isKept = this.#isKept(from)
+    const joined = [...this.#fetches].find(
+      (one) =>
+        one.block.id === block.id && one.isKept === isKept && haveSameItems(one.block.items, block.items),
+    )
+    joined?.senders.add(from)
+    if ((this.#ofPeer.get(from) ?? 0) >= MAX_ASSEMBLIES_PER_PEER) return undefined
+    if (!isKept && this.#waitingOfStrangers() >= MAX_ASSEMBLIES) return undefined
+    this.#count(from, 1)
+    try {
+      return await (joined ?? this.#begin(block, missing, from)).whole
+    } finally {
+      this.#count(from, -1)
     }
+  }
+
+  #begin(block: ReferringBlock, missing: ReadonlySet<string>, from: PeerName): Fetch {
     const senders = new Set([from])
-    const whole = this.#complete(block, missing, from, senders)
-    const completion: Completion = { items, senders, whole, isWhole: false }
-    this.#recent.set(id, completion)
-    const settle = (result?: WholeBlock | false): void => {
-      if (result) completion.isWhole = true
-      else if (this.#recent.get(id) === completion) this.#recent.delete(id)
-    }
-    completion.whole.then(settle, () => settle())
-    return completion.whole
+    const whole = this.#complete(block, missing, from, senders).finally(() => this.#fetches.delete(begun))
+    const begun: Fetch = { block, isKept: this.#isKept(from), senders, whole }
+    this.#fetches.add(begun)
+    return begun
   }
 
   async #complete(
@@ -79,34 +96,30 @@ export class Assembly {
     missing: ReadonlySet<string>,
     from: PeerName,
     senders: ReadonlySet<PeerName>,
-  ): Promise<WholeBlock | false | undefined> {
+  ): Promise<WholeBlock | undefined> {
     const { find, logger } = this.#dependencies
-    if (missing.size === 0) {
-      const whole = resolve(block, find)
-      return whole.ok ? whole.value : false
-    }
-    const isFull = (this.#ofPeer.get(from) ?? 0) >= MAX_ASSEMBLIES_PER_PEER
-    if (isFull || this.#underWay >= MAX_ASSEMBLIES) return undefined
-    this.#count(from, 1)
-    try {
-      const earlier = [...(this.#partly.get(block.id) ?? [])].filter(([id]) => missing.has(id))
-      const fetched = await this.#fetch(missing, new Map(earlier), from, senders)
-      const all = (id: string): Decoded | undefined => fetched.get(id) ?? find(id)
-      const isWhole = missingFrom(block, all).size === 0
-      const whole = isWhole ? resolve(block, all) : undefined
-      const counts = { height: block.header.height, missing: missing.size, fetched: fetched.size }
-      logger.debug('the transactions of a block are fetched', counts)
-      const size = [...fetched.values()].reduce((sum, { bytes }) => sum + bytes.length, 0)
-      if (isWhole || size > MAX_BLOCK_BYTES) this.#partly.delete(block.id)
-      else this.#partly.set(block.id, fetched)
-      return whole?.ok === true ? whole.value : undefined
-    } finally {
-      this.#count(from, -1)
-    }
+    const earlier = [...(this.#partly.get(block.id) ?? [])].filter(([id]) => missing.has(id))
+    const fetched = await this.#fetch(missing, new Map(earlier), from, senders)
+    const all = (id: string): Decoded | undefined => fetched.get(id) ?? find(id)
+    const isWhole = missingFrom(block, all).size === 0
+    const counts = { height: block.header.height, missing: missing.size, fetched: fetched.size }
+    logger.debug('the transactions of a block are fetched', counts)
+    const size = [...fetched.values()].reduce((sum, { bytes }) => sum + bytes.length, 0)
+    if (isWhole || size > MAX_BLOCK_BYTES) this.#partly.delete(block.id)
+    else this.#partly.set(block.id, fetched)
+    return isWhole ? this.#resolve(block, all) : undefined
+  }
+
+  /** Makes a block whole and remembers it. Returns undefined if the transactions are not those of its header. */
+  #resolve(block: ReferringBlock, find: AssemblyDependencies['find']): WholeBlock | undefined {
+    const whole = resolve(block, find)
+    if (!whole.ok) return undefined
+    this.#whole.set(block.id, whole.value)
+    return whole.value
   }
 
   queues(): readonly QueueFill[] {
-    return [{ queue: 'blocks by reference', length: this.#underWay, limit: MAX_ASSEMBLIES }]
+    return [{ queue: 'blocks by reference', length: this.#waitingOfStrangers(), limit: MAX_ASSEMBLIES }]
   }
 
   stop(): void {
@@ -117,8 +130,15 @@ export class Assembly {
     this.#answerMs.set(peer, ((this.#answerMs.get(peer) ?? tookMs) + tookMs) / 2)
   }
 
+  #isKept(peer: PeerName): boolean {
+    return this.#dependencies.transport.isKept?.(peer) === true
+  }
+
+  #waitingOfStrangers(): number {
+    return [...this.#ofPeer].reduce((sum, [peer, count]) => sum + (this.#isKept(peer) ? 0 : count), 0)
+  }
+
   #count(from: PeerName, change: 1 | -1): void {
-    this.#underWay += change
     const ofPeer = (this.#ofPeer.get(from) ?? 0) + change
     if (ofPeer === 0) this.#ofPeer.delete(from)
     else this.#ofPeer.set(from, ofPeer)
@@ -148,7 +168,9 @@ export class Assembly {
       const patienceMs = Math.min(usualMs, ASSEMBLY_TIMEOUT_MS / 2)
       await Promise.race([first, sleep(clock, patienceMs, over.signal)])
       if (over.signal.aborted) return fetched
-      const others = [...new Set([...senders, ...nodes()])].filter(isNew)
+      const all = [...new Set([...senders, ...nodes()])].filter(isNew)
+      const kept = this.#isKept(from) ? all.filter((peer) => this.#isKept(peer)) : []
+      const others = [...kept, ...all.filter((peer) => !this.#isKept(peer))]
       const asking = [first, ...others.slice(0, ASSEMBLY_HEDGE_PEERS).map(ask)]
       // Further senders are asked one at a time, because each may answer with a whole block.
       while (!over.signal.aborted) {
@@ -195,12 +217,13 @@ export class Assembly {
   }
 }
 
-interface Completion {
-  readonly items: ReferringBlock['items']
+interface Fetch {
+  readonly block: ReferringBlock
+  /** Whether its senders are kept peers. */
+  readonly isKept: boolean
   /** The peers that have sent the block with these items. */
   readonly senders: Set<PeerName>
-  readonly whole: Promise<WholeBlock | false | undefined>
-  isWhole: boolean
+  readonly whole: Promise<WholeBlock | undefined>
 }
 
 /** Whether two blocks with one id name the same transactions. Otherwise one peer's false references could decide the result for another peer's block. */

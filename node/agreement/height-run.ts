@@ -151,6 +151,10 @@ export class HeightRun {
     this.#ending.abort()
   }
 
+  hasBlock(id: BlockId): boolean {
+    return this.#blocks.has(id)
+  }
+
   /** Finds a transaction in the blocks of this height, by id. */
   transaction(id: string): Decoded | undefined {
     for (const [, block] of this.#blocks.entries()) {

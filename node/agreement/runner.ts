@@ -126,7 +126,9 @@ export class Runner {
       const run = this.#run
       if (run?.height !== height || run.isOver) return
       const refusal = await run.feed({ type: 'message', message }, block)
-      verdict = refusal === undefined ? 'accept' : 'ignore'
+      // Peers ask the sender of a block for its transactions. Without them, this node would make its peers wait.
+      const canServe = block === undefined || run.hasBlock(block.id)
+      verdict = refusal === undefined && canServe ? 'accept' : 'ignore'
     })
     this.#messages--
     return verdict

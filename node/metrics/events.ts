@@ -154,6 +154,7 @@ export function meteredTransport(transport: Transport, instruments: Instruments)
     start: () => transport.start(),
     stop: () => transport.stop(),
     peers: () => transport.peers(),
+    isKept: (peer) => transport.isKept?.(peer) === true,
     dial: (address, signal) => transport.dial(address, signal),
     penalise: (peer, points, reason) => transport.penalise(peer, points, reason),
     subscribe: (topic, handler) =>

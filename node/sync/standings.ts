@@ -109,13 +109,22 @@ export class Standings {
     this.#change(peer, { avoidedUntil: Math.max(until, this.#of(peer).avoidedUntil), hasServed: false })
   }
 
-  /** Connected peers above a height that may be asked for blocks. Peers that delivered their last request come first, then those that waited longest. */
+  /**
+   * Connected peers above a height that may be asked for blocks. Kept peers come first, because strangers can claim a
+   * height with any number of peer ids. Then come peers that delivered their last request, then those that waited
+   * longest.
+   */
   above(height: number): readonly { readonly peer: PeerName; readonly height: number }[] {
     const now = this.#clock.monotonic()
     return this.#connected()
-      .map((peer) => ({ peer, ...this.#of(peer) }))
+      .map((peer) => ({ peer, isKept: this.#transport.isKept?.(peer) === true, ...this.#of(peer) }))
       .filter((one) => one.height > height && one.avoidedUntil <= now)
-      .sort((a, b) => Number(b.hasServed) - Number(a.hasServed) || a.askedAt - b.askedAt)
+      .sort(
+        (a, b) =>
+          Number(b.isKept) - Number(a.isKept) ||
+          Number(b.hasServed) - Number(a.hasServed) ||
+          a.askedAt - b.askedAt,
+      )
   }
 
   #connected(): readonly PeerName[] {

@@ -238,6 +238,20 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     assert.deepEqual(heard, ['2'])
   })
 
+  it('T32 gives no place to a request that has not arrived', async () => {
+    const transport = await host({ tuning: { protocols: { status: { streams: 1, streamsPerPeer: 1 } } } })
+    transport.handle('status', async function* () {
+      yield Uint8Array.of(7)
+    })
+    const node = await raw()
+    await openTo(node, transport, 'status')
+    const client = await host()
+    const peer = await client.dial(transport.addresses()[0]!)
+    const chunks: number[] = []
+    for await (const chunk of client.request(peer, 'status', new Uint8Array(0))) chunks.push(...chunk)
+    assert.deepEqual(chunks, [7])
+  })
+
   it('opens a connection anew whose gossip stream broke', async () => {
     const lost: string[] = []
     const log = (message: string): void => {

@@ -67,6 +67,9 @@ export class MemoryTransport implements Transport {
   readonly #scores: Scores
   readonly #now: () => number
   readonly #deadlines: CreateDeadline
+  /** The peers that count as kept. A test adds them. */
+  readonly kept: Set<PeerName> = new Set()
+  readonly isKept = (peer: PeerName): boolean => this.kept.has(peer)
   readonly #queues = new Map<Topic, VerdictQueue>()
   readonly #served = new Map<Protocol, Served>()
   /** The time at which each message was seen, oldest first. */
@@ -119,7 +122,7 @@ export class MemoryTransport implements Transport {
   subscribe(topic: Topic, handler: GossipHandler): void {
     this.#queues.set(
       topic,
-      createVerdictQueue(handler, TOPIC_LIMITS[topic], () => undefined, this.#deadlines),
+      createVerdictQueue(handler, TOPIC_LIMITS[topic], () => undefined, this.#deadlines, this.isKept),
     )
   }
 
@@ -141,7 +144,7 @@ export class MemoryTransport implements Transport {
   }
 
   handle(protocol: Protocol, handler: RequestHandler): void {
-    const admission = createAdmission(protocolLimits(this.#tuning, protocol))
+    const admission = createAdmission(protocolLimits(this.#tuning, protocol), this.isKept)
     this.#served.set(protocol, { handler, admission })
   }
 

@@ -65,7 +65,7 @@ describe('the queue in front of a subscriber', () => {
     assert.deepEqual(overflows, [])
     const { overflows: others, judge: judgeOther } = aQueue()
     for (const from of ['a', 'b', 'c']) judgeOther(from, bytes(10))
-    assert.equal(await judgeOther('d', bytes(6)), 'ignore')
+    assert.equal(await judgeOther('d', bytes(10)), 'ignore')
     assert.deepEqual(others, ['d'])
   })
 

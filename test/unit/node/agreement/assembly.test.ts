@@ -120,7 +120,7 @@ describe('the assembly of blocks', () => {
   })
 
   it('fetches once what several peers bring, where they refer to the same', async () => {
-    const { assembly, clock, peer } = await aStage(without(first!))
+    const { assembly, peer } = await aStage(without(first!))
     const asked = await peer('bearer', honest)
     const hung = await peer('other', hanging)
     const both = [assembly.complete(referring, 'bearer'), assembly.complete(referring, 'other')]
@@ -129,10 +129,8 @@ describe('the assembly of blocks', () => {
     assert.deepEqual([asked.length, hung.length], [1, 0])
     // The same header with other references is somebody else's word.
     const falsified = { ...referring, items: [...referring.items].reverse() }
-    const completing = assembly.complete(falsified, 'other')
-    await clock.advance(ASSEMBLY_TIMEOUT_MS)
-    assert.equal(await completing, undefined)
-    assert.equal(hung.length, 1)
+    assert.equal(await assembly.complete(falsified, 'other'), false)
+    assert.equal(hung.length, 0)
   })
 
   it('asks others when the bearer has nothing, and when it says nothing', async () => {

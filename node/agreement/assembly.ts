@@ -153,6 +153,8 @@ export class Assembly {
   ): Promise<ReadonlyMap<string, Decoded>> {
     const { clock, nodes } = this.#dependencies
     const over = linkedTo(this.#stopping.signal)
+    // Each peer that is asked adds a listener, and the time limit bounds their number.
+    setMaxListeners(Number.POSITIVE_INFINITY, over.signal)
     const timer = clock.setTimer(ASSEMBLY_TIMEOUT_MS, over.abort)
     const asked = new Set<PeerName>()
     const isNew = (peer: PeerName): boolean => !asked.has(peer)

@@ -2,7 +2,7 @@
 import { checkTransaction, type Decoded, isOnBoard, type State } from '../../ledger/index.ts'
 import type { PoolOutcome } from './entry.ts'
 
-const MINUTE_MS = 60_000
+export const MINUTE_MS = 60_000
 
 const TAKEN: PoolOutcome = { code: 'accepted', detail: 'waiting for a block' }
 

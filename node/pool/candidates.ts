@@ -3,30 +3,22 @@
  * what one leaves goes to the others. A transaction counts against its share even if the ledger then rejects it.
  */
 import { blockRoom } from '../../ledger/index.ts'
-import type { PoolEntry, Slot } from './entry.ts'
+import type { PoolEntry } from './entry.ts'
 import type { PoolSpace } from './space.ts'
 
 const NO_BYTES: Uint8Array = new Uint8Array(0)
 
 /**
  * Returns transactions up to a number and a total size, and after them spare ones that the block can take in place of
- * rejected ones. Of a voter's ballots only the oldest is among them, because a block sorts its ballots by id and may
- * refuse the last of them as too many.
+ * rejected ones.
  */
 export function candidatesOf(
   space: PoolSpace,
   maxTransactions: number,
   maxBytes: number,
 ): readonly PoolEntry[] {
-  const { shares, slots } = space
+  const { shares } = space
   const { withPoints, spares } = dividePoints(space)
-  const voters = new Set<Slot | undefined>()
-  const isFirstOfVoter = (entry: PoolEntry): boolean => {
-    if (!slots.isShared(entry)) return true
-    if (voters.has(entry.slot)) return false
-    voters.add(entry.slot)
-    return true
-  }
   // Small transactions use up the block's number before its bytes.
   const leastCost = Math.floor(maxBytes / maxTransactions)
   const chosen: PoolEntry[] = []
@@ -34,7 +26,7 @@ export function candidatesOf(
   const inTurn = shares.inTurn({
     costOf: ({ bytes }) => Math.max(leastCost, bytes.length),
     ends: ({ bytes }) => bytes.length > left,
-    wants: (entry) => (entry.transaction.kind === 'ballot' ? isFirstOfVoter(entry) : withPoints.has(entry)),
+    wants: (entry) => entry.transaction.kind === 'ballot' || withPoints.has(entry),
   })
   for (const entry of inTurn) {
     if (chosen.length >= maxTransactions) break

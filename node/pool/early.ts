@@ -1,27 +1,31 @@
 /** The waiting ballots that came too early (`EARLY`). Each group has its own limit for them (`space.ts`). */
+import type { PoolEntry } from './entry.ts'
+import type { PoolShares } from './shares.ts'
 import { Usage } from './usage.ts'
 
 export class EarlyBallots {
-  /** The ballots' groups by id. */
-  readonly #groups = new Map<string, string>()
+  /** The names of each ballot's group and share, by id. */
+  readonly #names = new Map<string, readonly string[]>()
   readonly #usage = new Usage<string>()
 
   has(id: string): boolean {
-    return this.#groups.size > 0 && this.#groups.has(id)
+    return this.#names.size > 0 && this.#names.has(id)
   }
 
-  countOf(group: string): number {
-    return this.#usage.of(group)?.count ?? 0
+  /** The number of early ballots in a group or a share. */
+  countOf(name: string): number {
+    return this.#usage.of(name)?.count ?? 0
   }
 
-  add(id: string, group: string): void {
-    this.#groups.set(id, group)
-    this.#usage.note(group, 0, 1)
+  add({ id, transaction, isRepeat }: PoolEntry, shares: PoolShares): void {
+    const names = [shares.groupOf(transaction), shares.shareOf(transaction, isRepeat)]
+    this.#names.set(id, names)
+    for (const name of names) this.#usage.note(name, 0, 1)
   }
 
   delete(id: string): void {
     if (!this.has(id)) return
-    this.#usage.note(this.#groups.get(id)!, 0, -1)
-    this.#groups.delete(id)
+    for (const name of this.#names.get(id)!) this.#usage.note(name, 0, -1)
+    this.#names.delete(id)
   }
 }

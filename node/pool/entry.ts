@@ -18,10 +18,10 @@ export interface PoolOutcome {
   readonly hasWrongAccelerator?: true
 }
 
-/** The group (`shares.ts`) that an unverified transaction names, and its election if it is a ballot. */
+/** The group (`shares.ts`) that an unverified transaction names, and its share if it is a ballot. */
 export interface Claim {
   readonly group: string
-  readonly election: string | undefined
+  readonly share: string | undefined
 }
 
 /** See {@link slotOf}. */
@@ -31,6 +31,8 @@ export interface PoolEntry extends Decoded {
   /** The transaction came from a client or from this node, not by gossip, so this node must distribute it. */
   readonly isOurs: boolean
   readonly slot: Slot | undefined
+  /** A ballot that waits in the share of its election's repeats (`shares.ts`). */
+  readonly isRepeat?: true
 }
 
 /** Whether these entries are less than half of the message of which their bytes are views. Then they would keep far more memory than the pool counts. */

@@ -30,6 +30,7 @@ import {
   MAY_BECOME_VALID,
   type PoolEntry,
   type PoolOutcome,
+  type Slot,
   slotOf,
 } from './entry.ts'
 import { BUSY, type Held, KNOWN, OVER_BUDGET, outcomesOf, type Received, SLOT_FULL } from './held.ts'
@@ -72,7 +73,7 @@ export class Pool {
     this.#space = new PoolSpace(
       { ...LIMITS, ...options },
       (uuid) => electionRecord(this.#chain.state(), uuid)?.administrator,
-      (entry) => this.#early.has(entry.id) && this.#admission(entry) === EARLY,
+      (entry) => this.#isDeferred(entry),
     )
     this.#rates = new Rates(this.#space.minimum.count, this.#clock)
     this.#chain.relyOn((id) => this.get(id)?.transaction.kind === 'ballot')
@@ -99,15 +100,17 @@ export class Pool {
   claimOf(bytes: Uint8Array): Claim | undefined {
     const form = decodeSparing(bytes, this.#electionBy)
     if (!form.ok) return undefined
-    const election = form.value.kind === 'ballot' ? form.value.ballot.uuid : undefined
-    return { group: this.#space.shares.groupOf(form.value), election }
+    const { shares, slots } = this.#space
+    const group = shares.groupOf(form.value)
+    if (form.value.kind !== 'ballot') return { group, share: undefined }
+    const isRepeat = slots.wouldRepeat(slotOf(form.value, this.#chain.state()))
+    return { group, share: shares.shareOf(form.value, isRepeat) }
   }
 
-  /** How many more ballots of an election may wait, if `most` may wait for all. Other kinds have no such limit. */
-  placesOf({ group, election }: Claim, most: number): number {
-    return election === undefined
-      ? Number.POSITIVE_INFINITY
-      : this.#space.shares.placesOf(election, group, most)
+  /** How many more ballots of a share may wait, if `most` may wait for all. Early ones and other kinds need none. */
+  placesOf({ group, share }: Claim, most: number): number {
+    if (share === undefined) return Number.POSITIVE_INFINITY
+    return this.#space.shares.placesOf(share, group, most) + this.#early.countOf(share)
   }
 
   hasMinimum({ group }: Claim, from: Sender): boolean {
@@ -244,6 +247,8 @@ export class Pool {
     const slot = slotOf(transaction, this.#chain.state())
     // Names each field, because V8 is slow to add fields to a copy that `...` has made.
     const entry: PoolEntry = { transaction, bytes, hash: decoded.hash, id, isOurs, slot, accelerator }
+    const sorted = this.#space.sorted(entry)
+    if (sorted.isRepeat && !this.#space.mayWait(sorted)) return BUSY
     const crowded = this.#crowding(entry, admission)
     if (crowded !== undefined) return crowded
     const height = this.#chain.height()
@@ -275,17 +280,26 @@ export class Pool {
     return admissionOf(decoded, this.#chain.state(), this.#clock.now())
   }
 
+  /** A block sorts its ballots by id and may refuse the last as too many. So it gets only a voter's oldest ballot. */
+  #isDeferred(entry: PoolEntry): boolean {
+    if (entry.isRepeat && this.#space.slots.of(entry.slot)[0] !== entry) return true
+    return this.#early.has(entry.id) && this.#admission(entry) === EARLY
+  }
+
   /** The answer to a transaction whose slot is full. The pool asks before the verification and after it. */
   #crowding(entry: PoolEntry, admission: PoolOutcome): PoolOutcome | undefined {
     const isFull = this.#space.slots.isFull(entry)
     if (admission !== EARLY) return isFull ? SLOT_FULL : undefined
-    const early = this.#early.countOf(this.#space.shares.groupOf(entry.transaction))
-    return isFull || early >= this.#space.limits.maxEarly ? COME_LATER : undefined
+    return isFull || !this.#mayBeEarly(entry) ? COME_LATER : undefined
+  }
+
+  #mayBeEarly({ transaction }: PoolEntry): boolean {
+    return this.#early.countOf(this.#space.shares.groupOf(transaction)) < this.#space.limits.maxEarly
   }
 
   /** The answer to a valid transaction. Its slot and its share may have filled during the verification. */
   #placed(entry: PoolEntry, admission: PoolOutcome): PoolOutcome {
-    if (!this.#space.mayWait(entry.transaction, entry.bytes.length)) return BUSY
+    if (!this.#space.mayWait(entry)) return BUSY
     return this.#crowding(entry, admission) ?? admission
   }
 
@@ -297,12 +311,12 @@ export class Pool {
   }
 
   #settle(one: Held, { fault, accelerator, made }: Verification, from: string | undefined): PoolOutcome {
-    const { entry, height } = one
+    const entry = this.#space.sorted(one.entry)
     if (fault !== undefined && isNeverValid(fault.code)) this.#refused.set(entry.id, fault)
-    const hasMoved = this.#chain.height() !== height
+    const hasMoved = this.#chain.height() !== one.height
     const admission = fault ?? (hasMoved ? this.#admission(entry) : one.admission)
     const outcome = admission.code === 'accepted' ? this.#placed(entry, admission) : admission
-    if (outcome === EARLY) this.#early.add(entry.id, this.#space.shares.groupOf(entry.transaction))
+    if (outcome === EARLY) this.#early.add(entry, this.#space.shares)
     if (outcome.code === 'accepted')
       this.#take(one, accelerator === 'right' ? entry : { ...entry, accelerator: made })
     if (accelerator !== 'wrong') return outcome
@@ -326,20 +340,40 @@ export class Pool {
     if (one.isAdopted) for (const listener of this.#adopters) listener(entry)
   }
 
-  #remove(id: string): void {
+  /** Returns the entry if it waited. */
+  #remove(id: string): PoolEntry | undefined {
     const one = this.#held.get(id)
-    if (one?.link === undefined) return
+    if (one?.link === undefined) return undefined
     this.#space.remove(one.link)
     one.link = undefined
     this.#early.delete(id)
     if (!one.isArriving) this.#held.delete(id)
+    return one.entry
   }
 
-  /** Removes the transactions that the block made final or invalid. Only a change of phase makes a ballot invalid. */
+  /** Checks a voter's waiting ballots again, because a final one may have been the last of this minute. */
+  #checkAgain(voter: Slot): void {
+    for (const entry of [...this.#space.slots.of(voter)]) {
+      const admission = this.#admission(entry)
+      this.#early.delete(entry.id)
+      if (admission === EARLY && this.#mayBeEarly(entry)) this.#early.add(entry, this.#space.shares)
+      else if (admission === EARLY || admission.code !== 'accepted') this.#remove(entry.id)
+    }
+  }
+
+  /** Removes the transactions that the block made final or invalid, and defers ballots that it made early. */
   afterCommit(committed: Committed): void {
     const { transactions } = committed.block
     this.#space.shares.served(new Set(transactions.map(({ id }) => id)))
-    for (const { id } of transactions) this.#remove(id)
+    const voters: Slot[] = []
+    for (const { id, transaction } of transactions) {
+      const slot = this.#remove(id)?.slot
+      const voter = transaction.kind === 'ballot' ? (slot ?? slotOf(transaction, committed.state)) : undefined
+      if (voter !== undefined) voters.push(voter)
+    }
+    const { slots } = this.#space
+    slots.noteBlock(voters, committed.state.head.time)
+    for (const voter of voters) if (slots.of(voter).length > 0) this.#checkAgain(voter)
     const takesBallots = (uuid: string): boolean => {
       const phase = electionRecord(committed.state, uuid)?.phase
       return phase === 'open' || phase === 'frozen'

@@ -4,6 +4,9 @@
  * others. A transaction counts here only after its verification, because until then any stranger may have written its
  * names (`arrivals.ts`).
  *
+ * An election has a second share for repeats: ballots whose voter has a waiting ballot or a recent final one
+ * (`slots.ts`). So voters who vote again and again wait behind each other, and not before a voter's first ballot.
+ *
  * An administrator can invent any number of elections and trustees. So the shares of its elections are one group, and
  * those of their trustees another. Every other share is a group of its own.
  *
@@ -26,8 +29,8 @@ import type { Space } from './usage.ts'
 /** Returns the key of the administrator who drafted an election. */
 export type AdministratorOf = (uuid: string) => Uint8Array | undefined
 
-/** Whether a ballot must wait for the next minute. */
-export type IsEarly = (entry: PoolEntry) => boolean
+/** Whether a ballot must wait for the next minute, or for an older ballot of its voter. */
+export type IsDeferred = (entry: PoolEntry) => boolean
 
 /** How the shares take turns. By default each turn is one transaction, and all transactions get one. */
 export interface TurnRules {
@@ -77,23 +80,23 @@ export class PoolShares {
   /** The number of groups with waiting ballots. */
   #ballotGroups = 0
   readonly #administratorOf: AdministratorOf
-  readonly #isEarly: IsEarly
+  readonly #isDeferred: IsDeferred
 
-  constructor(administratorOf: AdministratorOf, isEarly: IsEarly = () => false) {
-    this.#isEarly = isEarly
+  constructor(administratorOf: AdministratorOf, isDeferred: IsDeferred = () => false) {
+    this.#isDeferred = isDeferred
     this.#administratorOf = administratorOf
   }
 
   /** Whether the share and the group of a transaction of this size have space for it. */
-  hasRoom(transaction: Transaction, size: number, left: Space): boolean {
-    const share = this.#shares.get(this.#shareName(transaction))
+  hasRoom(transaction: Transaction, size: number, left: Space, isRepeat = false): boolean {
+    const share = this.#shares.get(this.shareOf(transaction, isRepeat))
     const group = share?.group ?? this.#groups.get(this.#groupName(transaction))
     return fits(share, size, left) && fits(group, size, left, 3 * ROOM_SHARE)
   }
 
   /** The name of a transaction's group. */
   groupOf(transaction: Transaction): string {
-    return this.#shares.get(this.#shareName(transaction))?.group.name ?? this.#groupName(transaction)
+    return this.#shares.get(this.shareOf(transaction))?.group.name ?? this.#groupName(transaction)
   }
 
   /** The waiting transactions of a group; undefined if it has none. */
@@ -101,17 +104,17 @@ export class PoolShares {
     return this.#groups.get(group)
   }
 
-  /** Divides places equally among the groups with ballots and their elections. Returns an election's unused places. */
-  placesOf(uuid: string, groupName: string, places: number): number {
-    const [share, group] = [this.#shares.get(uuid), this.#groups.get(groupName)]
+  /** Divides places equally among the groups with ballots and their shares. Returns a share's unused places. */
+  placesOf(name: string, groupName: string, places: number): number {
+    const [share, group] = [this.#shares.get(name), this.#groups.get(groupName)]
     const groups = this.#ballotGroups + (group === undefined ? 1 : 0)
-    const elections = (group?.shares.size ?? 0) + (share === undefined ? 1 : 0)
-    return places / groups / elections - (share?.count ?? 0)
+    const shares = (group?.shares.size ?? 0) + (share === undefined ? 1 : 0)
+    return places / groups / shares - (share?.count ?? 0)
   }
 
   /** Lets a verified transaction wait for a block. Returns its place, for `remove`. */
   add(entry: PoolEntry): Link<PoolEntry> {
-    const name = this.#shareName(entry.transaction)
+    const name = this.shareOf(entry.transaction, entry.isRepeat)
     const share = this.#shares.get(name) ?? this.#newShare(name, this.#groupName(entry.transaction))
     if (share.group.count === 0 && entry.transaction.kind === 'ballot') this.#ballotGroups++
     note(share, entry, 1)
@@ -119,7 +122,7 @@ export class PoolShares {
   }
 
   remove(link: Link<PoolEntry>): void {
-    const name = this.#shareName(link.value.transaction)
+    const name = this.shareOf(link.value.transaction, link.value.isRepeat)
     const share = this.#shares.get(name)
     assert(share !== undefined, 'a transaction is counted while it waits')
     note(share, link.value, -1)
@@ -135,8 +138,9 @@ export class PoolShares {
   /** The waiting transactions, without the ballots of elections that still take ballots. */
   doubtful(takesBallots: (election: string) => boolean): readonly PoolEntry[] {
     const found: PoolEntry[] = []
-    for (const [name, { waiting }] of this.#shares) {
-      if (waiting.first?.value.transaction.kind === 'ballot' && takesBallots(name)) continue
+    for (const { waiting } of this.#shares.values()) {
+      const oldest = waiting.first?.value.transaction
+      if (oldest?.kind === 'ballot' && takesBallots(oldest.ballot.uuid)) continue
       for (let link = waiting.first; link !== undefined; link = link.after) found.push(link.value)
     }
     return found
@@ -145,7 +149,7 @@ export class PoolShares {
   /**
    * Moves a share to the end of the order if its oldest transaction has had its turn, and a group if its first share
    * has. Smaller transactions that only filled a block's rest must not push back a large one that did not fit. Call it
-   * before the transactions are removed. Early ballots do not count, or their share could stay first for good.
+   * before the transactions are removed. Deferred ballots do not count, or their share could stay first for good.
    */
   served(ids: ReadonlySet<string>): void {
     for (const group of [...this.#groups.values()]) {
@@ -159,7 +163,7 @@ export class PoolShares {
     }
   }
 
-  /** The transactions that wait for a block, without early ballots, in turns of the groups and their shares. */
+  /** The transactions that wait for a block, without deferred ballots, in turns of the groups and their shares. */
   inTurn(rules: TurnRules = {}): Generator<PoolEntry> {
     const groups = [...this.#groups.values()].map(({ shares }) => [...shares])
     const first = groups[0]?.[0]
@@ -175,14 +179,14 @@ export class PoolShares {
     for (let link = waiting.first; link !== undefined; link = link.after) {
       const { value } = link
       if (ends?.(value) === true) return
-      if (wants?.(value) !== false && !this.#isEarly(value)) yield value
+      if (wants?.(value) !== false && !this.#isDeferred(value)) yield value
     }
   }
 
-  /** The oldest transaction of a share that is not an early ballot. */
+  /** The oldest transaction of a share that is not a deferred ballot. */
   #oldestOf({ waiting }: Share): PoolEntry | undefined {
     let link = waiting.first
-    while (link !== undefined && this.#isEarly(link.value)) link = link.after
+    while (link !== undefined && this.#isDeferred(link.value)) link = link.after
     return link?.value
   }
 
@@ -195,9 +199,10 @@ export class PoolShares {
     return share
   }
 
-  /** The share of an election's ballots has its uuid as its name. */
-  #shareName(transaction: Transaction): string {
-    if (transaction.kind === 'ballot') return transaction.ballot.uuid
+  /** The name of a transaction's share. No group of ballots has the same name. */
+  shareOf(transaction: Transaction, isRepeat = false): string {
+    if (transaction.kind === 'ballot')
+      return isRepeat ? `${transaction.ballot.uuid}/repeats` : transaction.ballot.uuid
     const group = this.#groupName(transaction)
     return 'trustee' in transaction ? `${group}/${toHex(transaction.trustee)}` : group
   }

@@ -1,27 +1,57 @@
-/** Counts the verified transactions that wait in each slot (`slotOf`). Unverified ones would let a stranger fill it. */
+/** The verified transactions that wait in each slot (`slotOf`). Unverified ones would let a stranger fill it. */
 import { assert } from '../../base/index.ts'
 import { MAX_POOL_EVIDENCE, MAX_POOL_PER_SLOT } from '../limits.ts'
+import { MINUTE_MS } from './admission.ts'
 import type { PoolEntry, Slot } from './entry.ts'
 
+const NONE: readonly PoolEntry[] = []
+
 export class Slots {
-  readonly #counts = new Map<Slot, number>()
+  readonly #waiting = new Map<Slot, PoolEntry[]>()
+  /** The voters with a final ballot in the last block's minute, and in the minute before it. */
+  #voters = new Set<Slot>()
+  #earlierVoters = new Set<Slot>()
+  #minute = 0
+
+  /** The transactions that wait in a slot, the oldest first. */
+  of(slot: Slot | undefined): readonly PoolEntry[] {
+    return (slot === undefined ? undefined : this.#waiting.get(slot)) ?? NONE
+  }
 
   isFull({ transaction, slot }: PoolEntry): boolean {
     const most = transaction.kind === 'evidence' ? MAX_POOL_EVIDENCE : MAX_POOL_PER_SLOT
-    return slot !== undefined && (this.#counts.get(slot) ?? 0) >= most
+    return this.of(slot).length >= most
   }
 
-  /** Whether another transaction waits in the slot of this waiting one. */
-  isShared({ slot }: PoolEntry): boolean {
-    return slot !== undefined && this.#counts.get(slot) !== 1
+  /** Whether a new ballot of this voter is a repeat: the voter has a waiting ballot or a recent final one. */
+  wouldRepeat(voter: Slot | undefined): boolean {
+    if (voter === undefined) return false
+    return this.#waiting.has(voter) || this.#voters.has(voter) || this.#earlierVoters.has(voter)
   }
 
-  /** Counts a transaction that begins (1) or ends (-1) to wait. */
-  count({ slot }: PoolEntry, change: 1 | -1): void {
-    if (slot === undefined) return
-    const count = (this.#counts.get(slot) ?? 0) + change
-    assert(count >= 0, 'the pool counts the transactions of a slot')
-    if (count > 0) this.#counts.set(slot, count)
-    else this.#counts.delete(slot)
+  /** Notes the voters of a final block with this time. */
+  noteBlock(voters: readonly Slot[], time: number): void {
+    const minute = Math.floor(time / MINUTE_MS)
+    if (minute !== this.#minute) {
+      this.#earlierVoters = minute === this.#minute + 1 ? this.#voters : new Set()
+      this.#voters = new Set()
+      this.#minute = minute
+    }
+    for (const voter of voters) this.#voters.add(voter)
+  }
+
+  add(entry: PoolEntry): void {
+    if (entry.slot === undefined) return
+    const waiting = this.#waiting.get(entry.slot)
+    if (waiting === undefined) this.#waiting.set(entry.slot, [entry])
+    else waiting.push(entry)
+  }
+
+  remove(entry: PoolEntry): void {
+    if (entry.slot === undefined) return
+    const waiting = this.#waiting.get(entry.slot)
+    assert(waiting?.includes(entry) === true, 'the pool knows the transactions of a slot')
+    if (waiting.length === 1) this.#waiting.delete(entry.slot)
+    else waiting.splice(waiting.indexOf(entry), 1)
   }
 }

@@ -18,7 +18,7 @@ import { Arrivals, type Sender } from './arrivals.ts'
 import { isAboutValidators, type PoolEntry } from './entry.ts'
 import { GROUP_MINIMUM, MAX_VERIFYING_BYTES } from './limits.ts'
 import type { Link } from './line.ts'
-import { type AdministratorOf, type IsEarly, PoolShares } from './shares.ts'
+import { type AdministratorOf, type IsDeferred, PoolShares } from './shares.ts'
 import { Slots } from './slots.ts'
 import { isBelow, type Space } from './usage.ts'
 
@@ -34,8 +34,8 @@ export class PoolSpace {
   readonly minimum: Space
   readonly #waiting = { count: 0, bytes: 0, ballots: 0 }
 
-  constructor(limits: PoolLimits, administratorOf: AdministratorOf, isEarly: IsEarly) {
-    this.shares = new PoolShares(administratorOf, isEarly)
+  constructor(limits: PoolLimits, administratorOf: AdministratorOf, isDeferred: IsDeferred) {
+    this.shares = new PoolShares(administratorOf, isDeferred)
     this.limits = limits
     this.minimum = {
       count: Math.floor(GROUP_MINIMUM * limits.maxTransactions),
@@ -67,11 +67,17 @@ export class PoolSpace {
     return this.#hasLittle(group) && this.arrivals.hasMinimum(from, group, this.minimum)
   }
 
+  /** Returns the entry, marked if it would be a repeat now. */
+  sorted(entry: PoolEntry): PoolEntry {
+    const isRepeat = entry.transaction.kind === 'ballot' && this.slots.wouldRepeat(entry.slot)
+    return isRepeat ? { ...entry, isRepeat } : entry
+  }
+
   /** Whether a verified transaction has a place, in the common space or in the minimum of its group. */
-  mayWait(transaction: Transaction, size: number): boolean {
+  mayWait({ transaction, bytes, isRepeat }: PoolEntry): boolean {
     const { shares } = this
     return (
-      shares.hasRoom(transaction, size, this.#left(transaction)) ||
+      shares.hasRoom(transaction, bytes.length, this.#left(transaction), isRepeat) ||
       this.#hasLittle(shares.groupOf(transaction))
     )
   }
@@ -92,16 +98,17 @@ export class PoolSpace {
   /** Lets a verified transaction wait for a block. Returns its place, for `remove`. */
   add(entry: PoolEntry): Link<PoolEntry> {
     this.#count(entry, 1)
+    this.slots.add(entry)
     return this.shares.add(entry)
   }
 
   remove(link: Link<PoolEntry>): void {
     this.#count(link.value, -1)
+    this.slots.remove(link.value)
     this.shares.remove(link)
   }
 
   #count(entry: PoolEntry, change: 1 | -1): void {
-    this.slots.count(entry, change)
     this.#waiting.count += change
     this.#waiting.bytes += change * entry.bytes.length
     if (entry.transaction.kind === 'ballot') this.#waiting.ballots += change

@@ -5,7 +5,7 @@
  * Requests take turns with a few transactions each, so that a voter does not wait behind thousands of ballots of one client.
  *
  * Gossip does not pass this line, and can use up its common places. Then the line holds back only the ballots of
- * elections that have their part of the places. While the verifier is busy, it serves only minimums (`space.ts`).
+ * shares that have their part of the places. While the verifier is busy, it serves only minimums (`space.ts`).
  * The transactions of one request keep their order.
  */
 import type { OfferedTransaction, PeerName } from '../../network/index.ts'

@@ -23,7 +23,7 @@ function aLine() {
     ballots: 0,
     verifying: 0,
     // All transactions are ballots of one election.
-    claimOf: () => ({ group: 'group', election: 'election' }),
+    claimOf: () => ({ group: 'group', share: 'election' }),
     placesOf: (_: unknown, most: number): number => most - pool.ballots,
     hasMinimum: () => false,
     addMany: async (all: readonly OfferedTransaction[], from: string | undefined) => {

@@ -1,0 +1,127 @@
+/** Voters who vote again and again must not keep other voters of the same election out of the pool and the blocks. */
+import { strict as assert } from 'node:assert'
+import { publicCredential } from '../../../election/index.ts'
+import {
+  choiceElectionOf,
+  type Decoded,
+  electionRecord,
+  identified,
+  NEWEST_VERSION,
+} from '../../../ledger/index.ts'
+import type { PoolOptions } from '../../../node/pool/pool.ts'
+import {
+  aDraft,
+  aGenesis,
+  aPreparation,
+  aRoll,
+  cast,
+  GENESIS_TIME,
+  secretOf,
+  seededRandom,
+} from '../../support/ledger-builders.ts'
+import { aNodeChain, type NodeChain } from '../../support/node-chain.ts'
+import { quickBallots } from '../../support/quick-ballots.ts'
+
+const MINUTE_MS = 60_000
+const CROWD: readonly number[] = [0, 1, 2, 3, 4, 5]
+const HONEST: number = CROWD.length
+
+interface Voting {
+  readonly on: NodeChain
+  /** Returns a new ballot of a voter. */
+  ballot(voter: number): Decoded
+  /** Offers ballots at once, and returns the codes. */
+  offer(ballots: readonly Decoded[]): Promise<readonly string[]>
+  /** Adds a block with space for so many ballots, and returns the ids of the candidates. */
+  block(ballots: number): Promise<readonly string[]>
+}
+
+/** Returns an election that is open for some minutes, in which each voter of the crowd has `final` ballots. */
+async function aVoting(minutes: number, final: number, pool: PoolOptions = {}): Promise<Voting> {
+  const on = await aNodeChain({ genesis: aGenesis({ protocolVersion: NEWEST_VERSION }), pool })
+  const opensAt = (Math.floor(GENESIS_TIME / MINUTE_MS) + 2) * MINUTE_MS
+  const questions = [{ question: 'Which?', answers: ['a'], min: 0, max: 1, blank: false }]
+  const draft = aDraft({ opensAt, closesAt: opensAt + minutes * MINUTE_MS, questions })
+  const preparation = aPreparation(on.networkId, draft, aRoll(HONEST + 1))
+  await on.extend([preparation.draft])
+  await on.extend([...preparation.keys, ...preparation.chunks, ...preparation.signatures])
+  await on.extend([], opensAt)
+  const election = choiceElectionOf(electionRecord(on.chain.state(), draft.uuid)!)!
+  const makers: ReturnType<typeof quickBallots>[] = []
+  const made = new Map<number, number>()
+  const ballot = (voter: number): Decoded => {
+    const count = made.get(voter) ?? 0
+    made.set(voter, count + 1)
+    makers[count] ??= quickBallots(election, seededRandom(`ballot ${count}`))
+    return identified(cast(makers[count](secretOf(voter), publicCredential(secretOf(voter)), true)))
+  }
+  for (let i = 0; i < final; i++) await on.extend(CROWD.map((voter) => ballot(voter).transaction))
+  const offer: Voting['offer'] = async (ballots) =>
+    (await on.pool.addMany(ballots, undefined, false)).map(({ code }) => code)
+  const block: Voting['block'] = async (ballots) => {
+    const candidates = on.pool.candidates(ballots, 1e9)
+    const built = await on.chain.build(candidates, Math.max(on.clock.now(), on.chain.state().head.time + 1))
+    on.pool.drop(built.rejected)
+    await on.extend(built.block.transactions.map(({ transaction }) => transaction))
+    return candidates.map(({ id }) => id)
+  }
+  return { on, ballot, offer, block }
+}
+
+/** Three new ballots of each voter of the crowd. */
+const threeEach = ({ ballot }: Voting): readonly Decoded[] => [...CROWD, ...CROWD, ...CROWD].map(ballot)
+const idsOf = (ballots: Iterable<Decoded>): readonly string[] => [...ballots].map(({ id }) => id)
+const placesFor = ({ pool }: NodeChain, { bytes }: Decoded, most: number): number =>
+  pool.placesOf(pool.claimOf(bytes)!, most)
+
+describe('waiting ballots whose voter reaches the limit of a minute', () => {
+  it('take no place in a block or in the line, and count in their order in the next minute', async () => {
+    const voting = await aVoting(5, 5)
+    const { on, ballot, offer, block } = voting
+    await on.extend([ballot(HONEST).transaction])
+    const ballots = threeEach(voting)
+    await offer(ballots)
+    await block(6)
+    const honest = ballot(HONEST)
+    assert.equal(placesFor(on, honest, 12), 12)
+    await offer([honest])
+    assert.deepEqual(await block(6), [honest.id])
+    await on.clock.advance(MINUTE_MS)
+    assert.deepEqual([...(await block(99)), ...(await block(99))], idsOf(ballots.slice(6)))
+  })
+
+  it('leave the pool if the election closes in this minute', async () => {
+    const voting = await aVoting(1, 5)
+    await voting.offer(threeEach(voting))
+    await voting.block(6)
+    assert.equal(voting.on.pool.size, 0)
+  })
+
+  it("leave the pool, a voter's newest first, if too many wait, also after another node's ballot", async () => {
+    const { on, ballot, offer } = await aVoting(5, 5, { maxEarly: 2 })
+    const ballots = [0, 0, 0].map(ballot)
+    await offer(ballots)
+    await on.extend([ballot(0).transaction])
+    assert.deepEqual(idsOf(on.pool.entries()), idsOf(ballots.slice(0, 2)))
+  })
+})
+
+describe('voters who vote again and again', () => {
+  it("do not keep a voter's first ballot out of the line, the pool or the next block", async () => {
+    const voting = await aVoting(1, 1, { maxTransactions: 18 })
+    const { on, ballot, offer, block } = voting
+    for (const one of threeEach(voting)) await offer([one])
+    const [again, honest] = [ballot(5), ballot(HONEST)]
+    assert.deepEqual(await offer([again]), ['busy'])
+    assert.deepEqual([placesFor(on, again, 12) > 0, placesFor(on, honest, 12) > 0], [false, true])
+    assert.deepEqual(await offer([honest]), ['accepted'])
+    assert.ok((await block(2)).includes(honest.id))
+  })
+
+  it('get their ballots into blocks in the order of arrival', async () => {
+    const { ballot, offer, block } = await aVoting(1, 0)
+    const ballots = [...CROWD, 5].map(ballot)
+    await offer(ballots)
+    for (const { id } of ballots) assert.deepEqual(await block(1), [id])
+  })
+})

@@ -79,8 +79,8 @@ export const VALIDATORS_RESERVE: number = 1 / 64
 /** Ballots of one credential that may wait at once: a voter can change their mind twice within a block (T10). Also a trustee's transactions of one kind. */
 export const MAX_POOL_PER_SLOT = 3
 /**
- * Maximum number of ballots that wait for the next minute because their voters cast too often. It is small, because
- * they keep their space for long. Clients send further ones again.
+ * Maximum number of ballots of one administrator's elections that wait for the next minute because their voters cast
+ * too often. It is small, because they keep their space for long. Clients send further ones again.
  */
 export const MAX_POOL_EARLY = 64
 /** Evidence against one validator that may wait at once. Only the first one convicts. */

@@ -14,6 +14,7 @@ import {
 } from '@chainsafe/libp2p-gossipsub'
 import { fromHex, sha256HexOf, utf8 } from '../base/index.ts'
 import { createDeadline } from './deadline.ts'
+import { hearKeptCopies, type Receiving } from './kept-copies.ts'
 import * as limits from './limits.ts'
 import { topicName } from './names.ts'
 import { TOPIC_LIMITS } from './protocols.ts'
@@ -143,9 +144,8 @@ function gossipOptions(
 }
 
 /** Members of gossipsub's class that are missing from its published interface. */
-export interface Validating extends Sending {
+export interface Validating extends Sending, Receiving {
   reportMessageValidationResult(id: string, from: PeerName, result: TopicValidatorResult): void
-  readonly seenCache: Memory
   readonly backoff: Memory
   readonly score: { readonly deliveryRecords: Memory }
 }
@@ -197,7 +197,7 @@ export function createGossip(
   networkId: Uint8Array,
   onVerdict: (from: PeerName, topic: Topic, verdict: Verdict) => void,
   onOverflow: (from: PeerName, topic: Topic) => void,
-  isKept?: IsKept,
+  isKept: IsKept = () => false,
 ): Gossip {
   const topicOf = new Map(TOPICS.map((topic) => [topicName(networkId, topic), topic]))
   const queues = new Map<Topic, ReturnType<typeof createVerdictQueue>>()
@@ -206,6 +206,8 @@ export function createGossip(
   const forwarding = new Set<ReturnType<typeof setTimeout>>()
 
   sendVotesFirst(pubsub, topicName(networkId, 'transactions'))
+  const votes = topicName(networkId, 'consensus')
+  const noteOwn = hearKeptCopies(pubsub, votes, (payload) => rememberedId(votes, payload), isKept)
 
   const report = (id: string, from: PeerName, verdict: Verdict): void => {
     if (isStarted) pubsub.reportMessageValidationResult(id, from, RESULTS[verdict])
@@ -258,6 +260,7 @@ export function createGossip(
       if (payload.length > limit) {
         throw new NetworkError('too-large', `a message of topic ${topic} has at most ${limit} bytes`)
       }
+      if (topic === 'consensus') noteOwn(payload)
       await pubsub.publish(topicName(networkId, topic), payload)
     },
     stop: () => {

@@ -146,6 +146,8 @@ export const OWN_BATCH_LIFETIME_MS = 10_000
 export const FORWARDED_BATCH_LIFETIME_MS = 4_000
 /** How long a repeated message is recognised: longer than gossipsub offers it (3 s), and short enough to repeat it to a peer that came back. */
 export const SEEN_MS = 15_000
+/** Maximum ids of consensus messages from kept peers that are remembered. A forgotten one may be judged twice. */
+export const MAX_KEPT_MESSAGE_IDS = 4096
 /** The time after which a missing verdict counts as `ignore`. Gossipsub forgets the message after 5 s anyway. */
 export const VERDICT_TIMEOUT_MS = 10_000
 

@@ -238,6 +238,32 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     assert.deepEqual(heard, ['2'])
   })
 
+  it("T32 hears a kept peer's consensus message that a stranger has delivered first", async () => {
+    const [validator, stranger] = [await host(), await host()]
+    const node = await host({ bootstrap: validator.addresses() })
+    const heard: [PeerName, number][] = []
+    for (const peer of [validator, stranger]) peer.subscribe('consensus', async () => 'ignore')
+    node.subscribe('consensus', async (from, payload) => {
+      heard.push([from, payload[0]!])
+      return 'ignore'
+    })
+    await stranger.dial(node.addresses()[0]!)
+    let greetings = 0
+    const sends = (peer: Transport): Promise<void> =>
+      eventually('gossip flows', () => {
+        greetings += 1
+        void peer.publish('consensus', Uint8Array.of(0, greetings % 256, greetings >> 8))
+        return heard.some(([from]) => from === peer.self)
+      })
+    for (const peer of [stranger, validator]) await sends(peer)
+    const voters = (): PeerName[] => heard.filter(([, byte]) => byte === 1).map(([from]) => from)
+    for (const [before, peer] of [stranger, validator].entries()) {
+      await peer.publish('consensus', Uint8Array.of(1))
+      await eventually('the vote is judged', () => voters().length > before)
+    }
+    assert.deepEqual(voters(), [stranger.self, validator.self])
+  })
+
   it('T32 gives no place to a request that has not arrived', async () => {
     const transport = await host({ tuning: { protocols: { status: { streams: 1, streamsPerPeer: 1 } } } })
     transport.handle('status', async function* () {

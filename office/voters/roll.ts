@@ -237,6 +237,7 @@ export async function signRoll(
     const standing = standingOf(record, roll)
     return standing?.accepted === true || standing?.signers.some((one) => equalBytes(one, publicKey)) === true
   }
+  if (hasSigned(before)) return before
   await send(connection, [transaction]).catch((error: unknown) => {
     if (!(error instanceof OfficeError && error.code === 'already-signed')) throw error
   })

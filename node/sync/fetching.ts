@@ -5,6 +5,7 @@
  *
  * A peer that sends a wrong block is disconnected. If a peer sends nothing, or less than it claims, the node lowers the height that it assumes for the peer.
  * If another peer delivers a peer's range first, the slow peer is not asked for a while. In all cases another peer gets the range.
+ * An answer ends with the first block after BLOCKS_TIMEOUT_MS, so that a slow peer cannot keep its range.
  */
 import { type Refusal, type Result, refuse } from '../../base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -50,8 +51,8 @@ export class Fetching {
   readonly #arrived = new Map<number, ProvenBlock>()
   #heldBytes = 0
   #highestProven = 0
-  /** When a certificate last proved a new highest height. */
-  #provenAt = 0
+  /** When the node started, or a fetched block last showed that it is behind. Claims never change this. */
+  #behindAt = 0
   #isBehind = false
   /** The first height whose validators are not known yet. Blocks from here on cannot be checked, so they are not requested. */
   #unknownFrom = Number.POSITIVE_INFINITY
@@ -65,45 +66,58 @@ export class Fetching {
     this.#dependencies = dependencies
   }
 
-  afterCommit(): void {
+  start(): void {
+    this.#behindAt = this.#dependencies.clock.monotonic()
+  }
+
+  /** Plans again, because the chain has grown or a peer claims more. */
+  wake(): void {
     this.#news.abort()
   }
 
-  /** Whether certificates have proved that this node misses blocks. It stays true until all proven blocks are here and fetching has ended or stalled. */
+  /** Whether claims of higher blocks are still a reason not to vote. */
+  get mayBeBehind(): boolean {
+    return this.#dependencies.clock.monotonic() - this.#behindAt < BLOCKS_TIMEOUT_MS
+  }
+
+  /**
+   * Whether certificates have proved that this node misses blocks. It stays true until all proven blocks are here,
+   * and fetching has ended or goes on for claims alone.
+   */
   get isBehind(): boolean {
-    if (this.#hasAllProven() && (!this.#isRunning || this.#isStalled())) this.#isBehind = false
+    if (this.#hasAllProven() && !(this.#isRunning && this.mayBeBehind)) this.#isBehind = false
     return this.#isBehind
   }
 
   /**
-   * Fetches and imports blocks. Resolves with `done` when no available peer claims a higher block or the signal is aborted, and with `stalled` when peers
-   * claim higher blocks but deliver none. Rejects with a `NodeError` if the node must stop. Only one call may run at a time.
+   * Fetches and imports blocks until no available peer claims a higher block or the signal is aborted. Rejects with a
+   * `NodeError` if the node must stop. Only one call may run at a time.
    */
-  async run(signal: AbortSignal): Promise<'done' | 'stalled'> {
+  async run(signal: AbortSignal): Promise<void> {
     const { chain, clock, onChange } = this.#dependencies
     const progress = this.#createProgress()
-    const tasks: Promise<void>[] = []
+    const tasks = new Set<Promise<void>>()
     this.#isRunning = true
-    this.#provenAt = clock.monotonic()
-    let outcome: 'done' | 'stalled' = 'done'
     try {
       while (!signal.aborted) {
         this.#news = new AbortController()
         if (this.#failure !== undefined) throw this.#failure.error
         await this.#dropOld()
-        for (const range of this.#plan()) tasks.push(this.#begin(range))
+        for (const range of this.#plan()) {
+          const task = this.#begin(range)
+          tasks.add(task)
+          void task.then(() => tasks.delete(task))
+        }
         const next = this.#arrived.get(chain.height() + 1)
         if (next !== undefined) {
           await commitProven(next, 'certificate', this.#dependencies)
-          // Being one block behind is normal.
-          if (this.#highestProven > chain.height() + 1) this.#isBehind = true
+          this.#noteProgress()
           onChange()
           progress()
           await clock.pause()
           continue
         }
-        if (this.#isStalled()) outcome = 'stalled'
-        if (this.#underWay.size === 0 || outcome === 'stalled') break
+        if (this.#underWay.size === 0) break
         await sleep(clock, SYNC_HEDGE_MS, this.#news.signal, signal)
       }
     } finally {
@@ -114,16 +128,19 @@ export class Fetching {
       this.#isRunning = false
     }
     onChange()
-    return outcome
   }
 
   #hasAllProven(): boolean {
     return this.#highestProven <= this.#dependencies.chain.height()
   }
 
-  /** Whether peers only claim higher blocks: for BLOCKS_TIMEOUT_MS, no peer has delivered one. */
-  #isStalled(): boolean {
-    return this.#hasAllProven() && this.#dependencies.clock.monotonic() - this.#provenAt >= BLOCKS_TIMEOUT_MS
+  /** Being one block behind is normal. So a new block shows nothing, or a peer could hold a node by relaying each. */
+  #noteProgress(): void {
+    const { chain, clock } = this.#dependencies
+    const isBehind = this.#highestProven > chain.height() + 1
+    const isOld = clock.now() - chain.state().head.time >= BLOCKS_TIMEOUT_MS
+    if (isBehind) this.#isBehind = true
+    if (isBehind || isOld) this.#behindAt = clock.monotonic()
   }
 
   /** Fetches a peer's block at the height of our head. Rejects with `fork` if a quorum has signed a different block there. */
@@ -137,15 +154,19 @@ export class Fetching {
   }
 
   #plan(): readonly FetchRange[] {
-    const { chain, clock, standings } = this.#dependencies
+    const { chain, clock, standings, transport } = this.#dependencies
     const head = chain.height()
     if (this.#options.validatorSets.isCertain(this.#unknownFrom)) this.#unknownFrom = Number.POSITIVE_INFINITY
+    const free = standings.above(head).filter(({ peer }) => !this.#underWay.has(peer))
+    const isKept = ({ peer }: { readonly peer: PeerName }): boolean => transport.isKept?.(peer) === true
+    // A kept peer that has the next block does not wait for strangers that were asked for it.
+    const counts = (range: UnderWay): boolean => range.from > head + 1 || isKept(range) || !free.some(isKept)
     return planFetches({
       head,
       end: this.#unknownFrom,
       nowMs: clock.monotonic(),
-      free: standings.above(head).filter(({ peer }) => !this.#underWay.has(peer)),
-      underWay: [...this.#underWay.values()],
+      free,
+      underWay: [...this.#underWay.values()].filter(counts),
       hasArrived: (height) => this.#arrived.has(height),
       heldBytes: this.#heldBytes,
     })
@@ -180,7 +201,9 @@ export class Fetching {
         timer.cancel()
         timer = startTimer()
         const proven = this.#prove(chunk, range.from)
-        if (!proven.ok && proven.error.code === 'unknown-set') {
+        // If the validators of the requested height are known, the peer has sent a block of another height.
+        const isEarly = !this.#options.validatorSets.isCertain(range.from)
+        if (!proven.ok && proven.error.code === 'unknown-set' && isEarly) {
           this.#unknownFrom = Math.min(range.from, this.#unknownFrom)
           return
         }
@@ -194,6 +217,7 @@ export class Fetching {
         bytes += chunk.length
         keep(proven.value)
         if (range.from === to || bytes >= SYNC_RANGE_BYTES || done.signal.aborted) break
+        if (clock.monotonic() - range.sinceMs >= BLOCKS_TIMEOUT_MS) return
       }
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
@@ -202,7 +226,7 @@ export class Fetching {
       timer.cancel()
       ends.letGo()
     }
-    if (range.from === to) standings.served(peer)
+    if (range.from === to && clock.monotonic() - range.sinceMs < SYNC_HEDGE_MS) standings.served(peer)
     if (range.from === to || done.signal.aborted || signal?.aborted === true) return
     if (range.from === first) standings.avoid(peer, SYNC_PATIENCE_MS)
     // A peer also ends an answer when it reaches the size limit. Only a shorter answer shows that it has no more blocks.
@@ -220,10 +244,7 @@ export class Fetching {
   #keep(block: ProvenBlock): void {
     const { chain } = this.#dependencies
     const { height } = block
-    if (height > this.#highestProven) {
-      this.#highestProven = height
-      this.#provenAt = this.#dependencies.clock.monotonic()
-    }
+    this.#highestProven = Math.max(height, this.#highestProven)
     if (height < chain.height() || this.#arrived.has(height)) return
     this.#arrived.set(height, block)
     this.#heldBytes += block.bytes.length

@@ -11,9 +11,9 @@ interface Standing {
   readonly height: number
   /** The peer is not asked for blocks before this time. All times here are of the monotonic clock. */
   readonly avoidedUntil: number
-  /** When the peer was last asked for blocks. The peer that waited longest is next. */
+  /** When the peer was last asked for blocks, or else first noted. The peer that waited longest is next. */
   readonly askedAt: number
-  /** Whether the peer delivered all blocks of its last request. Such peers are preferred. */
+  /** Whether the peer delivered all blocks of its last request in time. Such peers are preferred. */
   readonly hasServed: boolean
   /** How far the peer's clock was at least ahead of ours at its last status, or behind if negative. 0 if the duration of the request explains it. */
   readonly clockLeadMs?: number
@@ -97,7 +97,7 @@ export class Standings {
   }
 
   asked(peer: PeerName): void {
-    this.#change(peer, { askedAt: this.#clock.monotonic() })
+    this.#change(peer, { askedAt: this.#clock.monotonic(), hasServed: false })
   }
 
   served(peer: PeerName): void {
@@ -136,6 +136,8 @@ export class Standings {
   }
 
   #change(peer: PeerName, change: Partial<Standing>): void {
-    this.#peers.set(peer, { ...this.#of(peer), ...change })
+    // A new peer id joins the end of the line.
+    const before = this.#peers.get(peer) ?? { ...UNKNOWN, askedAt: this.#clock.monotonic() }
+    this.#peers.set(peer, { ...before, ...change })
   }
 }

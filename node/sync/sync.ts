@@ -5,6 +5,9 @@
  * A starting validator counts as catching up until it knows the heights of a quorum. After START_WAIT_MS it goes on with the peers that it can reach, so that
  * a new network can start. Later it counts as catching up whenever certificates prove that it is behind, until it has those blocks. This only saves work. The
  * journal and the last-signed record are what prevents the validator from equivocating.
+ *
+ * Status requests and fetching run in separate loops, so that neither waits for the other's peers. A round of status
+ * requests lasts at most STATUS_TIMEOUT_MS. Claims hold up the start only while `Fetching.mayBeBehind`.
  */
 import { setMaxListeners } from 'node:events'
 import { equalBytes } from '../../base/index.ts'
@@ -34,9 +37,6 @@ export interface SyncListener {
   readonly onNode: (peer: PeerName, signal: AbortSignal) => Promise<void>
 }
 
-/** Further listeners of the stop signal: the loop's own waits and a fetch. */
-const SIGNAL_LISTENERS = 8
-
 export class Sync {
   readonly #options: AgreementOptions
   readonly #dependencies: CommonParts
@@ -48,13 +48,14 @@ export class Sync {
   /** Number of status rounds so far. If there are many peers, each round asks different ones. */
   #turns = 0
   #isStarting = true
-  /** Peers claim higher blocks but deliver none. */
-  #isStalled = false
+  /** Whether enough peers had answered, or the time was over, at the end of a round of status requests. */
+  #hasAskedEnough = false
   #isCaughtUp = false
-  #hasNews = false
+  /** Requests for a peer's other block at the height of our head. */
+  readonly #comparisons = new Map<PeerName, Promise<void>>()
   #waking = new AbortController()
   #graceTimer: Timer | undefined
-  #loop: Promise<void> = Promise.resolve()
+  #loops: readonly Promise<void>[] = []
 
   constructor(options: AgreementOptions, dependencies: CommonParts) {
     this.#options = options
@@ -69,23 +70,31 @@ export class Sync {
 
   start(listener: SyncListener): void {
     this.#listener = listener
-    // Each concurrent status request adds a listener: at most MAX_STATUS_PEERS, which are removed afterwards.
-    setMaxListeners(MAX_STATUS_PEERS + SIGNAL_LISTENERS, this.#stopping.signal)
+    // Each request adds a listener while it lasts, and the number of peers bounds them.
+    setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
     this.#startedAt = this.#dependencies.clock.monotonic()
-    this.#loop = this.#run().catch((error: unknown) => {
-      if (!this.#stopping.signal.aborted) this.#dependencies.onFailure(error)
+    this.#fetching.start()
+    this.#loops = [this.#keepAsking(), this.#keepFetching()].map((loop) => this.#guarded(loop))
+  }
+
+  #guarded(work: Promise<void>): Promise<void> {
+    return work.catch((error: unknown) => {
+      if (this.#stopping.signal.aborted) return
+      this.#stopping.abort()
+      this.#dependencies.onFailure(error)
     })
   }
 
   afterCommit(): void {
-    this.#fetching.afterCommit()
+    this.#fetching.wake()
     this.#updateCaughtUp()
   }
 
   async stop(): Promise<void> {
     this.#stopping.abort()
     this.#graceTimer?.cancel()
-    await this.#loop
+    await Promise.all(this.#loops)
+    await Promise.all(this.#comparisons.values())
   }
 
   get isCaughtUp(): boolean {
@@ -132,46 +141,25 @@ export class Sync {
     this.#wake()
   }
 
-  async #run(): Promise<void> {
-    const { clock } = this.#dependencies
-    while (!this.#stopping.signal.aborted) {
+  async #keepAsking(): Promise<void> {
+    const { signal } = this.#stopping
+    while (!signal.aborted) {
       await this.#askStatus()
-      do {
-        this.#hasNews = false
-        await this.#fetchAll()
-      } while (this.#hasNews && !this.#stopping.signal.aborted)
-      this.#settleStart()
+      this.#hasAskedEnough ||= this.#hasEnoughAnswers()
       this.#updateCaughtUp()
-      this.#waking = new AbortController()
+      if (this.#isHigherKnown()) this.#wake()
       const waitMs = this.#isStarting ? START_STATUS_INTERVAL_MS : STATUS_INTERVAL_MS
-      await sleep(clock, waitMs, this.#waking.signal, this.#stopping.signal)
+      await sleep(this.#dependencies.clock, waitMs, signal)
     }
   }
 
-  /** Fetches all blocks that peers claim. Continues to send status requests meanwhile, because the chain grows and new peers connect. */
-  async #fetchAll(): Promise<void> {
-    const { clock } = this.#dependencies
-    this.#isStalled = false
-    if (!this.#isHigherKnown()) return
-    const over = linkedTo(this.#stopping.signal)
-    const ends = over.signal
-    const watch = async (): Promise<void> => {
-      for (;;) {
-        await sleep(clock, this.#isStarting ? START_STATUS_INTERVAL_MS : STATUS_INTERVAL_MS, ends)
-        if (ends.aborted) return
-        await this.#askStatus()
-      }
+  async #keepFetching(): Promise<void> {
+    const { signal } = this.#stopping
+    while (!signal.aborted) {
+      this.#waking = new AbortController()
+      if (this.#isHigherKnown()) await this.#fetching.run(signal)
+      await sleep(this.#dependencies.clock, STATUS_INTERVAL_MS, this.#waking.signal, signal)
     }
-    const watching = watch()
-    // `await watching` below throws the error.
-    watching.catch(over.abort)
-    try {
-      this.#isStalled = (await this.#fetching.run(ends)) === 'stalled'
-    } finally {
-      over.abort()
-      over.letGo()
-    }
-    await watching
   }
 
   #isHigherKnown(): boolean {
@@ -179,12 +167,11 @@ export class Sync {
   }
 
   #wake(): void {
-    this.#hasNews = true
+    this.#fetching.wake()
     this.#waking.abort()
   }
 
-  #settleStart(): void {
-    if (!this.#isStarting || (this.#isHigherKnown() && !this.#isStalled)) return
+  #hasEnoughAnswers(): boolean {
     const { validatorSets } = this.#options
     const { clock, chain } = this.#dependencies
     const next = chain.height() + 1
@@ -192,10 +179,13 @@ export class Sync {
     // An observer needs only one answer.
     const needed =
       validatorSets.selfAt(next) === undefined ? 1 : quorum(validatorSets.at(next).keys.length) - 1
-    if (answered >= needed || clock.monotonic() - this.#startedAt >= START_WAIT_MS) this.#isStarting = false
+    return answered >= needed || clock.monotonic() - this.#startedAt >= START_WAIT_MS
   }
 
   #updateCaughtUp(): void {
+    if (this.#stopping.signal.aborted) return
+    if (this.#isStarting && this.#hasAskedEnough)
+      this.#isStarting = this.#fetching.mayBeBehind && this.#isHigherKnown()
     const isCaughtUp = !this.#isStarting && !this.#fetching.isBehind
     if (isCaughtUp === this.#isCaughtUp) return
     this.#isCaughtUp = isCaughtUp
@@ -207,7 +197,19 @@ export class Sync {
   async #askStatus(): Promise<void> {
     const { transport } = this.#dependencies
     const nodes = this.#isStarting ? transport.peers().map(({ id }) => id) : this.#standings.worthAsking()
-    await Promise.all(pick(nodes, MAX_STATUS_PEERS, this.#turns++).map((peer) => this.#askOne(peer)))
+    // Kept peers take turns among themselves, so that strangers cannot make them wait.
+    const isKept = (peer: PeerName): boolean => transport.isKept?.(peer) === true
+    const groups = [nodes.filter(isKept), nodes.filter((peer) => !isKept(peer))]
+    const turn = this.#turns++
+    const asked = groups.flatMap((group) => pick(group, MAX_STATUS_PEERS, turn))
+    await Promise.all(asked.map((peer) => this.#askOne(peer)))
+  }
+
+  #compare(peer: PeerName): void {
+    if (this.#comparisons.has(peer)) return
+    const comparing = this.#guarded(this.#fetching.compare(peer, this.#stopping.signal))
+    this.#comparisons.set(peer, comparing)
+    void comparing.then(() => this.#comparisons.delete(peer))
   }
 
   async #askOne(peer: PeerName): Promise<void> {
@@ -225,9 +227,10 @@ export class Sync {
         const { height, blockId: id } = status.value
         this.#standings.answered(peer, status.value, askedAt)
         await this.#listener?.onNode(peer, signal)
+        if (height > chain.height()) this.#wake()
         // Either the peer lies or the chain has forked. The peer's block at this height shows which.
         if (height > 0 && height === chain.height() && !equalBytes(id, chain.state().head.id))
-          await this.#fetching.compare(peer, this.#stopping.signal)
+          this.#compare(peer)
       }
     } catch (error) {
       if (error instanceof NodeError || !(error instanceof NetworkError)) throw error

@@ -201,6 +201,17 @@ export const REPEAT_INTERVAL_MS = 400
 /** Consensus messages that one peer may send: its own and those it forwards, for 100 validators and several rounds. */
 export const PEER_MESSAGES_PER_SECOND = 500
 export const PEER_MESSAGES_BURST = 4096
+/** Unusual statements of one validator at one height that are processed: for later rounds, or a slot's third. */
+export const SIGNER_STATEMENTS_PER_SECOND = 10
+export const SIGNER_STATEMENTS_BURST = 64
+/** Each round change for a far round is journalled. A validator may send them as fast as the longest default round. */
+export const FAR_ROUND_INTERVAL_MS = 30_000
+export const FAR_ROUNDS_BURST = 8
+/** Repeats and early statements of one validator that are forwarded: those of two rounds, in each repeat interval. */
+export const SIGNER_FORWARDS_PER_SECOND = 20
+export const SIGNER_FORWARDS_BURST = 32
+/** Validators whose limits are remembered: the largest set, for each height whose messages are kept. */
+export const MAX_SIGNER_BUDGETS = 2048
 /** Blocks whose certificates are read at the start. A running validator appears in at least one of this many in a row. */
 export const RECALLED_CERTIFICATES = 16
 
@@ -220,7 +231,7 @@ export const ASSEMBLY_HEDGE_PEERS = 3
 export const OLDER_PEER_MS = 60_000
 /** How often peers are asked for their height. A block that gossip lost is noticed after this time. */
 export const STATUS_INTERVAL_MS = 2000
-/** Peers that are asked each time. */
+/** Kept peers that are asked each time, and as many others. */
 export const MAX_STATUS_PEERS = 16
 /** How long a starting validator waits for a quorum's answers. Then it goes on with the peers it reaches. */
 export const START_WAIT_MS = 3000

@@ -4,7 +4,7 @@
  * `runner.ts` goes from height to height, and `height-run.ts` runs one height: it feeds the core (`consensus/`), writes the journal, and has votes signed
  * (`vote-signer.ts`). This file judges the messages of peers before they reach the core, and watches over the use of this validator's key.
  */
-import { Budget, ok, RecentMap, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { ok, RecentMap, type Refusal, type Result, refuse } from '../../base/index.ts'
 import type { Evidence, Message, Signed, Statement } from '../../consensus/index.ts'
 import { authenticate, decodeMessage } from '../../consensus/index.ts'
 import { sha256Hex } from '../../crypto/index.ts'
@@ -19,14 +19,7 @@ import {
 import { decodeEnvelope, type PeerName, type Transport, type Verdict } from '../../network/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import type { Committed } from '../chain/chain.ts'
-import {
-  MAX_HEIGHTS_AHEAD,
-  MAX_PEER_BUDGETS,
-  MAX_SEEN_MESSAGES,
-  PEER_MESSAGES_BURST,
-  PEER_MESSAGES_PER_SECOND,
-  REPEAT_INTERVAL_MS,
-} from '../limits.ts'
+import { MAX_HEIGHTS_AHEAD, MAX_SEEN_MESSAGES, REPEAT_INTERVAL_MS } from '../limits.ts'
 import type { QueueFill } from '../meter.ts'
 import type { OwnTransactions } from '../peers/own-transactions.ts'
 import type { Pool } from '../pool/pool.ts'
@@ -37,8 +30,10 @@ import { attachedBlockId } from './consensus-message.ts'
 import { EvidenceSubmitter } from './evidence.ts'
 import { type Heard, LatestVotes } from './latest-votes.ts'
 import { OwnKeyWatch } from './own-key.ts'
+import { PeerBudgets } from './peer-budgets.ts'
 import { Proposer } from './proposer.ts'
 import { Runner, type RunnerDependencies } from './runner.ts'
+import { SignerLimits } from './signer-limits.ts'
 import type { AgreementOptions } from './validator-sets.ts'
 
 export interface AgreementDependencies extends Omit<RunnerDependencies, 'proposer' | 'onEvidence'> {
@@ -59,11 +54,8 @@ export class Agreement {
   readonly #runner: Runner
   /** When each message was last forwarded, by the hash of the message without its envelope. */
   readonly #passed = new RecentMap<number>(MAX_SEEN_MESSAGES)
-  readonly #budget = new Budget({
-    perSecond: PEER_MESSAGES_PER_SECOND,
-    burst: PEER_MESSAGES_BURST,
-    keys: MAX_PEER_BUDGETS,
-  })
+  readonly #budgets: PeerBudgets
+  readonly #signers: SignerLimits
 
   /** `key` is the validator's private key. Without one, the node follows as an observer. */
   constructor(options: AgreementOptions, key: Uint8Array | undefined, dependencies: AgreementDependencies) {
@@ -71,6 +63,8 @@ export class Agreement {
     this.#dependencies = dependencies
     const { networkId, validatorSets } = options
     const { clock, sync } = dependencies
+    this.#budgets = new PeerBudgets(validatorSets, clock)
+    this.#signers = new SignerLimits(clock)
     const onFailure = (error: unknown): void => this.#runner.halt(error)
     this.#ownKey = new OwnKeyWatch(options, { ...dependencies, onFailure })
     this.#latestVotes = new LatestVotes(validatorSets, clock, (signed) => this.#ownKey.hear(signed))
@@ -113,7 +107,7 @@ export class Agreement {
   /** Judges a gossiped consensus message, the cheap checks first, and gives it to the core. */
   async receive(from: PeerName, payload: Uint8Array): Promise<Verdict> {
     const { clock, chain, sync, meter } = this.#dependencies
-    if (!this.#budget.take(from, 1, clock.monotonic())) return 'ignore'
+    if (!this.#budgets.take(from, payload)) return 'ignore'
     const envelope = decodeEnvelope(payload)
     if (!envelope.ok) return 'reject'
     const hash = sha256Hex(envelope.value.message)
@@ -142,13 +136,17 @@ export class Agreement {
     if (height > next + MAX_HEIGHTS_AHEAD) return 'ignore'
     const block = blockOf(decoded.value, envelope.value.block)
     if (!block.ok) return 'reject'
+    const round = this.#runner.roundAt(height)
+    if (!this.#signers.admits(signed, round)) return 'ignore'
     // Remember the message only after its block is complete, because another peer may have sent it with wrong references.
     const whole = block.value && (await this.#assembly.complete(block.value, from))
     if (whole === false) return 'reject'
     if (block.value !== undefined && whole === undefined) return 'ignore'
     this.#passed.set(hash, clock.monotonic())
     this.#latestVotes.hear(signed)
-    return this.#runner.receive(message.value, whole)
+    const outcome = await this.#runner.receive(message.value, whole)
+    if (outcome === 'ignore' || outcome === 'reject') return outcome
+    return this.#signers.forwards(signed, outcome, round) ? 'accept' : 'ignore'
   }
 
   #onEvidence(evidence: Evidence): void {

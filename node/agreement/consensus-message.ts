@@ -1,5 +1,13 @@
 /** The signing slots of statements, and the blocks that travel with messages. */
-import type { BlockId, Input, Message, Statement, StatementKind } from '../../consensus/index.ts'
+import type {
+  BlockId,
+  Input,
+  Message,
+  Signed,
+  State,
+  Statement,
+  StatementKind,
+} from '../../consensus/index.ts'
 import type { SigningSlot } from '../../storage/index.ts'
 
 /** Order of the statements within a round (`SigningSlot`). */
@@ -7,6 +15,33 @@ const STEP: Readonly<Record<StatementKind, number>> = { roundChange: 0, proposal
 
 export function slotOf({ height, round, kind }: Statement): SigningSlot {
   return { height, round, step: STEP[kind] }
+}
+
+/** Names a validator's slot. */
+export function slotKey({ validator, statement: { height, round, kind } }: Signed): string {
+  return `${height}/${validator}/${round}/${kind}`
+}
+
+/** Names what a validator has signed. Other parts of a message can be varied without its key. */
+export function statementKey(signed: Signed): string {
+  const { statement } = signed
+  if (statement.kind !== 'roundChange') return `${slotKey(signed)}/${statement.blockId}`
+  return `${slotKey(signed)}/${statement.prepared?.round}/${statement.prepared?.blockId}`
+}
+
+/** Whether the core keeps this statement. */
+export function isHeld(signed: Signed, state: State): boolean {
+  const { validator, statement } = signed
+  const votes = state.rounds.get(statement.round)
+  const held = [
+    votes?.proposal,
+    votes?.prepares.get(validator),
+    votes?.commits.get(validator),
+    votes?.roundChanges.get(validator),
+    state.farRoundChanges.get(validator),
+  ]
+  const key = statementKey(signed)
+  return held.some((one) => one !== undefined && statementKey(one) === key)
 }
 
 /** Id of the block that travels with a message. Prepares, commits, and round changes without a prepared block need none. */

@@ -102,6 +102,10 @@ export class HeightRun {
     ]
   }
 
+  get state(): State {
+    return this.#state
+  }
+
   get isOver(): boolean {
     return this.#isOver
   }

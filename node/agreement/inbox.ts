@@ -2,6 +2,7 @@
 import type { AuthenticMessage } from '../../consensus/index.ts'
 import type { WholeBlock } from '../../ledger/index.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_INBOX_BYTES_PER_VALIDATOR, MAX_INBOX_PER_VALIDATOR } from '../limits.ts'
+import { statementKey } from './consensus-message.ts'
 
 interface Kept {
   readonly message: AuthenticMessage
@@ -21,6 +22,9 @@ export class Inbox {
     const { statement, validator } = message.signed
     if (statement.height < height || statement.height > height + MAX_HEIGHTS_AHEAD) return
     const kept = this.#kept.get(validator) ?? []
+    // Otherwise a stranger could fill a validator's space with copies.
+    const key = statementKey(message.signed)
+    if (kept.some((one) => statementKey(one.message.signed) === key)) return
     const bytes = kept.reduce((sum, one) => sum + (one.block?.bytes.length ?? 0), block?.bytes.length ?? 0)
     if (kept.length >= MAX_INBOX_PER_VALIDATOR || bytes > MAX_INBOX_BYTES_PER_VALIDATOR) return
     kept.push({ message, block })

@@ -14,6 +14,7 @@ import { MAX_INBOX_PER_VALIDATOR, MAX_MAILBOX } from '../limits.ts'
 import type { QueueFill } from '../meter.ts'
 import type { Pool } from '../pool/pool.ts'
 import { BlockTimes } from './block-times.ts'
+import { isHeld } from './consensus-message.ts'
 import { HeightRun, type HeightRunDependencies } from './height-run.ts'
 import { Inbox } from './inbox.ts'
 import { isSilent } from './journal-record.ts'
@@ -25,6 +26,9 @@ export interface RunnerDependencies extends Omit<HeightRunDependencies, 'times' 
   /** Must stop the node. */
   readonly onFailure: (error: unknown) => void
 }
+
+/** `new`: the message has changed the core's state. `known`: the core had its statement already. */
+export type Outcome = 'new' | 'known' | Exclude<Verdict, 'accept'>
 
 export class Runner {
   readonly #options: AgreementOptions
@@ -98,6 +102,11 @@ export class Runner {
     return run && { report: run.report(), begunAt: run.begunAt }
   }
 
+  /** The round of this node at a height; 0 if that height is not under way. */
+  roundAt(height: number): number {
+    return this.#run?.height === height ? this.#run.state.round : 0
+  }
+
   queues(): readonly QueueFill[] {
     return [
       { queue: 'mailbox', length: this.#messages, limit: MAX_MAILBOX },
@@ -106,8 +115,8 @@ export class Runner {
     ]
   }
 
-  /** Takes an authentic message with its block. The verdict says whether gossip forwards it: not if this node cannot judge it now. */
-  async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<Verdict> {
+  /** Takes an authentic message with its block. `ignore` if the core drops it or this node cannot judge it now. */
+  async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<Outcome> {
     const { height } = message.signed.statement
     const next = this.#dependencies.chain.height() + 1
     if (height < next || this.#isStopped) return 'ignore'
@@ -120,18 +129,21 @@ export class Runner {
       return 'ignore'
     }
     if (this.#messages >= MAX_MAILBOX) return 'ignore'
-    let verdict: Verdict = 'ignore'
+    let outcome: Outcome = 'ignore'
     this.#messages++
     await this.#post(async () => {
       const run = this.#run
       if (run?.height !== height || run.isOver) return
+      const before = run.state
       const refusal = await run.feed({ type: 'message', message }, block)
       // Peers ask the sender of a block for its transactions. Without them, this node would make its peers wait.
       const canServe = block === undefined || run.hasBlock(block.id)
-      verdict = refusal === undefined && canServe ? 'accept' : 'ignore'
+      if (refusal !== undefined || !canServe) return
+      if (isHeld(message.signed, before)) outcome = 'known'
+      else if (run.state !== before) outcome = 'new'
     })
     this.#messages--
-    return verdict
+    return outcome
   }
 
   /** Stops at once after a failure. From now on this node signs and begins nothing. */

@@ -62,6 +62,13 @@ describe('the inbox of later heights', () => {
     assert.equal(kept.filter(({ message }) => message.signed.validator === 1).length, 1)
   })
 
+  it('keeps one copy of a statement, so that copies cannot take the space of its author', () => {
+    const inbox = new Inbox()
+    for (let copy = 0; copy < MAX_INBOX_PER_VALIDATOR; copy++) inbox.put(aMessage(0, 6), undefined, 5)
+    inbox.put(aMessage(0, 6, 1), undefined, 5)
+    assert.equal(inbox.take(6).length, 2)
+  })
+
   it('keeps blocks up to a number of bytes a validator', () => {
     const inbox = new Inbox()
     const half = aBlock(MAX_INBOX_BYTES_PER_VALIDATOR / 2)

@@ -1,0 +1,43 @@
+/**
+ * Limits the consensus messages of each peer. A validator's own votes have a second budget at the peer ids in its
+ * addresses, so that nothing that others make it forward can crowd them out.
+ */
+import { Budget, toHex } from '../../base/index.ts'
+import { decodeMessage } from '../../consensus/index.ts'
+import { decodeEnvelope, type PeerName } from '../../network/index.ts'
+import type { Clock } from '../clock.ts'
+import { MAX_PEER_BUDGETS, PEER_MESSAGES_BURST, PEER_MESSAGES_PER_SECOND } from '../limits.ts'
+import type { ValidatorSets } from './validator-sets.ts'
+
+const LIMITS = { perSecond: PEER_MESSAGES_PER_SECOND, burst: PEER_MESSAGES_BURST, keys: MAX_PEER_BUDGETS }
+
+export class PeerBudgets {
+  readonly #validatorSets: Pick<ValidatorSets, 'genesis' | 'nameOf'>
+  readonly #clock: Pick<Clock, 'monotonic'>
+  readonly #any = new Budget(LIMITS)
+  readonly #own = new Budget(LIMITS)
+
+  constructor(validatorSets: Pick<ValidatorSets, 'genesis' | 'nameOf'>, clock: Pick<Clock, 'monotonic'>) {
+    this.#validatorSets = validatorSets
+    this.#clock = clock
+  }
+
+  /** Charges a peer for a message. Returns false if it has sent too many. */
+  take(from: PeerName, payload: Uint8Array): boolean {
+    const now = this.#clock.monotonic()
+    return this.#any.take(from, 1, now) || (this.#isOwn(from, payload) && this.#own.take(from, 1, now))
+  }
+
+  /** The signature is checked later. A stranger's message is not even decoded. */
+  #isOwn(from: PeerName, payload: Uint8Array): boolean {
+    const ending = `/p2p/${from}`
+    const { validators } = this.#validatorSets.genesis()
+    const named = validators.filter(({ addresses }) => addresses.some((address) => address.endsWith(ending)))
+    if (named.length === 0) return false
+    const envelope = decodeEnvelope(payload)
+    const message = envelope.ok ? decodeMessage(envelope.value.message) : envelope
+    if (!message.ok) return false
+    const signer = this.#validatorSets.nameOf(message.value.signed)
+    return named.some(({ publicKey }) => toHex(publicKey) === signer)
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * Limits what one validator's signatures can make this node process, journal and forward, through any number of peers.
+ *
+ * A stranger can send copies of an honest validator's messages, and vary their unsigned parts. So the limits count
+ * statements, and a statement is charged for its processing only once.
+ */
+import { Budget, RecentMap } from '../../base/index.ts'
+import { MAX_ROUNDS_AHEAD, type Signed } from '../../consensus/index.ts'
+import type { Clock } from '../clock.ts'
+import {
+  FAR_ROUND_INTERVAL_MS,
+  FAR_ROUNDS_BURST,
+  MAX_SEEN_MESSAGES,
+  MAX_SIGNER_BUDGETS,
+  REPEAT_INTERVAL_MS,
+  SIGNER_FORWARDS_BURST,
+  SIGNER_FORWARDS_PER_SECOND,
+  SIGNER_STATEMENTS_BURST,
+  SIGNER_STATEMENTS_PER_SECOND,
+} from '../limits.ts'
+import { slotKey, statementKey } from './consensus-message.ts'
+
+/** A vote and its contradiction. So a validator cannot hide evidence by using up its own budget. */
+const FREE_PER_SLOT = 2
+
+export class SignerLimits {
+  readonly #clock: Pick<Clock, 'monotonic'>
+  /** The admitted statements, and when each was last forwarded. */
+  readonly #forwardedAt = new RecentMap<number>(MAX_SEEN_MESSAGES)
+  /** The number of admitted statements in each slot. */
+  readonly #inSlot = new RecentMap<number>(MAX_SEEN_MESSAGES)
+  /** The highest round of each validator at each height. */
+  readonly #highest = new RecentMap<number>(MAX_SIGNER_BUDGETS)
+  readonly #unusual = budgetOf(SIGNER_STATEMENTS_PER_SECOND, SIGNER_STATEMENTS_BURST)
+  readonly #far = budgetOf(1000 / FAR_ROUND_INTERVAL_MS, FAR_ROUNDS_BURST)
+  readonly #forwards = budgetOf(SIGNER_FORWARDS_PER_SECOND, SIGNER_FORWARDS_BURST)
+
+  constructor(clock: Pick<Clock, 'monotonic'>) {
+    this.#clock = clock
+  }
+
+  /** Whether an authentic statement may go to the core. `ours` is this node's round at its height. */
+  admits(signed: Signed, ours: number): boolean {
+    const key = statementKey(signed)
+    if (this.#forwardedAt.has(key)) return true
+    const { kind, round } = signed.statement
+    const now = this.#clock.monotonic()
+    const signer = signerKey(signed)
+    const highest = Math.max(round, this.#highest.get(signer) ?? 0)
+    this.#highest.set(signer, highest)
+    const earlier = this.#inSlot.get(slotKey(signed)) ?? 0
+    if (kind === 'roundChange' && round > ours + MAX_ROUNDS_AHEAD) {
+      // Copies of earlier round changes must not take the turn of the latest one.
+      if (round < highest || !this.#far.take(signer, 1, now)) return false
+    } else if (earlier >= FREE_PER_SLOT || !isNear(signed, ours)) {
+      if (!this.#unusual.take(signer, 1, now)) return false
+    }
+    this.#inSlot.set(slotKey(signed), earlier + 1)
+    this.#forwardedAt.set(key, Number.NEGATIVE_INFINITY)
+    return true
+  }
+
+  /** Whether to forward a statement that the core has taken now (`new`) or earlier (`known`). */
+  forwards(signed: Signed, outcome: 'new' | 'known', ours: number): boolean {
+    const key = statementKey(signed)
+    const now = this.#clock.monotonic()
+    if (now - (this.#forwardedAt.get(key) ?? Number.NEGATIVE_INFINITY) < REPEAT_INTERVAL_MS) return false
+    // An honest validator repeats its last two rounds only.
+    const isOutdated = signed.statement.round < (this.#highest.get(signerKey(signed)) ?? 0) - 1
+    if (outcome === 'known' && isOutdated) return false
+    const isFree = outcome === 'new' && isNear(signed, ours)
+    if (!isFree && !this.#forwards.take(String(signed.validator), 1, now)) return false
+    this.#forwardedAt.set(key, now)
+    return true
+  }
+}
+
+/** Working validators are at most one round apart. */
+function isNear({ statement }: Signed, ours: number): boolean {
+  return Math.abs(statement.round - ours) <= 1
+}
+
+function signerKey({ statement, validator }: Signed): string {
+  return `${statement.height}/${validator}`
+}
+
+function budgetOf(perSecond: number, burst: number): Budget {
+  return new Budget({ perSecond, burst, keys: MAX_SIGNER_BUDGETS })
+}

@@ -26,6 +26,33 @@ export function peerAt(address: string): PeerName {
   return peer
 }
 
+/** The names of the parts of an address that hosts dial: TCP or WebSockets on a host, or a name that lists those. */
+const DIALLED = /^(?:(?:ip6zone\/)?(?:ip[46]|dns[46]?)\/tcp(?:\/(?:tls|sni|wss?|http-path))*|dnsaddr)\/p2p$/
+
+/** The peer id of an address that hosts can dial, if it is written in the usual way. Otherwise undefined. */
+export function usablePeerAt(address: string): PeerName | undefined {
+  try {
+    const parts = multiaddr(address).getComponents()
+    const peer = toPeerId(parts.at(-1)?.value ?? '')?.toString()
+    const isUsable = DIALLED.test(parts.map(({ name }) => name).join('/')) && address.endsWith(`/p2p/${peer}`)
+    return isUsable ? peer : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** The addresses of one validator that hosts can dial. Only the first peer id counts, so that it is one peer. */
+export function usableAddresses(addresses: readonly string[]): readonly string[] {
+  const peers = addresses.map(usablePeerAt)
+  const first = peers.find((peer) => peer !== undefined)
+  return addresses.filter((_, i) => first !== undefined && peers[i] === first)
+}
+
+/** The address, with this peer id at its end if it has none. */
+export function withPeer(address: Multiaddr, peer: PeerName): string {
+  return peerOf(address) === undefined ? `${address}/p2p/${peer}` : `${address}`
+}
+
 export interface Socket {
   readonly host: string
   readonly port: number

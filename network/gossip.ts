@@ -115,6 +115,8 @@ function gossipOptions(
     allowPublishToZeroTopicPeers: true,
     ignoreDuplicatePublishError: true,
     doPX: false,
+    // `doPX` only stops us from sending addresses. Without this, a peer with a good score could make us dial any.
+    scoreThresholds: { acceptPXThreshold: Number.POSITIVE_INFINITY } as GossipsubOpts['scoreThresholds'],
     D: limits.MESH_PEERS,
     Dlo: limits.MESH_PEERS - 2,
     Dhi: limits.MESH_PEERS + 4,

@@ -3,7 +3,7 @@ import { type Connection, type Stream, setMaxListeners } from '@libp2p/interface
 import { randomBytes } from '@noble/hashes/utils.js'
 import { assert } from '../base/index.ts'
 import { type AddressBook, createAddressBook } from './address-book.ts'
-import { parseAddress, peerAt } from './addresses.ts'
+import { parseAddress } from './addresses.ts'
 import { createAdmission, refuseBusy } from './admission.ts'
 import { isTheirFault } from './answers.ts'
 import { keepConnected } from './bootstrap.ts'
@@ -41,7 +41,7 @@ export interface Platform {
 export async function createHost(options: Libp2pOptions, platform: Platform): Promise<Libp2pTransport> {
   const scores = createScores(options.tuning?.now ?? monotonic, options.tuning?.scores)
   const book = createAddressBook()
-  const bootstrap = namesOf(options.bootstrap, book)
+  const bootstrap = book.keep(options.bootstrap)
   for (const address of options.listen) parseAddress(address)
   const gossip = options.gossip ? platform.gossip : undefined
   assert(options.gossip === (gossip !== undefined), 'gossip is asked for where there is gossip')
@@ -56,13 +56,6 @@ export async function createHost(options: Libp2pOptions, platform: Platform): Pr
     ...(gossip && { gossip: gossip.service(options.networkId, bootstrap.size, scores.points) }),
   })
   return new Libp2pHost(options, node, scores, book, bootstrap, gossip?.over)
-}
-
-/** The peer ids in these addresses, which are also added to the address book. Throws a NetworkError if an address has no peer id. */
-function namesOf(addresses: readonly string[], book: AddressBook): ReadonlySet<PeerName> {
-  const peers = addresses.map(peerAt)
-  for (const [i, peer] of peers.entries()) book.add(peer, addresses[i] ?? '')
-  return new Set(peers)
 }
 
 class Libp2pHost implements Libp2pTransport {
@@ -148,7 +141,7 @@ class Libp2pHost implements Libp2pTransport {
   }
 
   keep(addresses: readonly string[]): void {
-    const peers = namesOf(addresses, this.#book)
+    const peers = this.#book.keep(addresses)
     for (const [peer, end] of this.#kept) {
       if (peers.has(peer)) continue
       this.#kept.delete(peer)

@@ -6,8 +6,9 @@ import type { GossipSub } from '@chainsafe/libp2p-gossipsub'
 import { noise } from '@chainsafe/libp2p-noise'
 import { privateKeyFromRaw } from '@libp2p/crypto/keys'
 import { type Identify, identify } from '@libp2p/identify'
-import type { Libp2p, PeerId, PrivateKey } from '@libp2p/interface'
+import type { Connection, Libp2p, PeerId, PrivateKey } from '@libp2p/interface'
 import { ping } from '@libp2p/ping'
+import type { Multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p, type Libp2pOptions, type ServiceFactoryMap } from 'libp2p'
 import { assert, concat } from '../base/index.ts'
 import { publicKeyOf } from '../crypto/index.ts'
@@ -32,7 +33,13 @@ export interface NodeOptions {
   readonly maxConnections?: number
 }
 
+/** Dials without libp2p's queue, for dials.ts. */
+interface Direct {
+  dial(target: Multiaddr, options: { signal: AbortSignal }): Promise<Connection>
+}
+
 export interface Node {
+  readonly direct: Direct
   readonly libp2p: Libp2p
   readonly identify: Identify
   readonly pubsub?: GossipSub & Validating
@@ -50,6 +57,9 @@ export async function createNode(options: NodeOptions): Promise<Node> {
   const services: ServiceFactoryMap = {
     // The host runs identify itself, and closes connections to peers that do not identify as members of this network.
     identify: identify({ protocolPrefix, timeout: limits.IDENTIFY_TIMEOUT_MS, runOnConnectionOpen: false }),
+    direct: (components: { transportManager: Direct }): Direct => ({
+      dial: (target, dialOptions) => components.transportManager.dial(target, dialOptions),
+    }),
     ping: ping({
       protocolPrefix,
       timeout: limits.PING_TIMEOUT_MS,

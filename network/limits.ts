@@ -56,6 +56,8 @@ export const MAX_CONNECTIONS = 512
  * no other host needs them.
  */
 export const CONNECTIONS_SHARE_OF_HOST: number = MAX_CONNECTIONS / 4
+/** Maximum connections of a kept peer that room.ts spares: both sides may dial at once, and again after a restart. */
+export const MAX_KEPT_CONNECTIONS_PER_PEER = 4
 /** Connections that one host may open in a second. Many voters may share one address, and a whole network may run on one machine. */
 export const MAX_CONNECTIONS_PER_HOST_AND_SECOND = 128
 /** Additional connections for newcomers while others close, which may take CLOSE_TIMEOUT_MS. One host may open 128 in that time. */
@@ -76,7 +78,7 @@ export const IDENTIFY_TIMEOUT_MS = 10_000
 export const CLOSE_TIMEOUT_MS = 1_000
 /** Peers whose addresses are remembered for redialling. The oldest are forgotten first. */
 export const MAX_KNOWN_PEERS = 1024
-/** Addresses remembered for one peer. They come from the peer itself. */
+/** Maximum addresses of one peer that are remembered from dials, or shown from its own report. */
 export const MAX_ADDRESSES_PER_PEER = 8
 /** The time in which a live peer answers a ping, even while it verifies ballots on all cores. */
 export const PING_TIMEOUT_MS = 20_000

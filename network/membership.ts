@@ -5,10 +5,11 @@
  * connections (room.ts).
  */
 import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
-import { CODE_P2P, type Multiaddr } from '@multiformats/multiaddr'
+import type { Multiaddr } from '@multiformats/multiaddr'
 import type { AddressBook } from './address-book.ts'
-import { parseAddress, peerOf, toPeerId } from './addresses.ts'
-import { abortedBy, createDeadline, type Deadline, orAborted, sleep } from './deadline.ts'
+import { parseAddress, peerAt, peerOf, toPeerId, usablePeerAt, withPeer } from './addresses.ts'
+import { abortedBy, createDeadline, orAborted, sleep } from './deadline.ts'
+import { createDial, type Dial } from './dials.ts'
 import { dialError } from './errors.ts'
 import { firstAnswer } from './first-answer.ts'
 import type { Libp2pOptions } from './host.ts'
@@ -34,14 +35,16 @@ export interface MembershipOptions {
 
 export class Membership {
   readonly #options: MembershipOptions
+  readonly #dial: Dial
   readonly #identities = new WeakMap<Connection, Promise<IdentifyResult>>()
-  readonly #members = new Map<PeerName, IdentifyResult>()
+  readonly #members = new Map<PeerName, { readonly peer: Peer; readonly identity: IdentifyResult }>()
   /** When each connected peer was last useful, for room.ts. */
   readonly #usedAt = new Map<PeerName, number>()
   readonly #leaving = new WeakSet<Connection>()
 
   constructor(options: MembershipOptions) {
     this.#options = options
+    this.#dial = createDial(options.node)
     const { libp2p } = options.node
     libp2p.addEventListener('connection:open', ({ detail }) => {
       this.#usedAt.set(detail.remotePeer.toString(), monotonic())
@@ -57,12 +60,7 @@ export class Membership {
   }
 
   peers(): readonly Peer[] {
-    return [...this.#members].map(([id, { listenAddrs, connection }]) => ({
-      id,
-      addresses: (listenAddrs.length > 0 ? listenAddrs : [connection.remoteAddr])
-        .slice(0, limits.MAX_ADDRESSES_PER_PEER)
-        .map((address) => (peerOf(address) === undefined ? `${address}/p2p/${id}` : `${address}`)),
-    }))
+    return [...this.#members.values()].map(({ peer }) => peer)
   }
 
   clear(): void {
@@ -97,7 +95,7 @@ export class Membership {
   async connect(peer: PeerName, signal: AbortSignal, waits: boolean = true): Promise<Connection> {
     if (toPeerId(peer) === undefined) throw new NetworkError('malformed', `${peer}: not a peer id`)
     this.#assertNotDenied(peer, peer)
-    const open = this.#connectionsTo(peer).find(({ status }) => status === 'open')
+    const open = this.#connectionsTo(peer).find(isOpen)
     if (open !== undefined) {
       if (waits) await this.identified(open, peer, signal)
       return open
@@ -119,46 +117,30 @@ export class Membership {
     signal?: AbortSignal,
     waits: boolean = true,
   ): Promise<Connection> {
-    const { node, book, stopping } = this.#options
-    const peer = targets.map(peerOf).find((name) => name !== undefined)
+    const { book, stopping } = this.#options
+    const named = targets.find((target) => peerOf(target) !== undefined)
+    const peer = named && peerAt(`${named}`)
     if (peer !== undefined) this.#assertNotDenied(peer, what)
     const deadline = createDeadline(limits.DIAL_TIMEOUT_MS, what, stopping, signal)
-    let connection: Connection
-    let target: Multiaddr
+    const dial = async (target: Multiaddr, ended: AbortSignal): Promise<[Connection, Multiaddr?]> => {
+      const open = peer === undefined ? undefined : this.#connectionsTo(peer).find(isOpen)
+      if (open !== undefined) return [open]
+      // Each address has the full time, counted from its own start.
+      deadline.restart()
+      return [await this.#dial(target, ended), target]
+    }
     try {
-      ;[target, connection] =
-        targets.length === 1
-          ? [targets[0]!, await node.libp2p.dial(targets, { signal: deadline.signal })]
-          : await this.#dialOneOf(targets, peer, what, deadline)
+      const [connection, answered] = await firstAnswer(targets, limits.NEXT_ADDRESS_MS, deadline.signal, dial)
       deadline.restart()
       if (waits) await this.identified(connection, what, deadline.signal)
+      const name = connection.remotePeer.toString()
+      if (answered !== undefined) book.add(name, withPeer(answered, name))
+      return connection
     } catch (error) {
       throw deadline.signal.aborted ? deadline.signal.reason : dialError(error, what)
     } finally {
       deadline.stop()
     }
-    const name = connection.remotePeer.toString()
-    // The address that answered is added last, so that it is tried first the next time.
-    for (const known of [...targets.toReversed(), target]) book.add(name, known.toString())
-    return connection
-  }
-
-  /** Compares the peer id after the dial. With the id, libp2p would try one address after the other, and silent ones would use up all the time. */
-  #dialOneOf(
-    targets: readonly Multiaddr[],
-    peer: PeerName | undefined,
-    what: string,
-    deadline: Deadline,
-  ): Promise<readonly [Multiaddr, Connection]> {
-    return firstAnswer(targets, limits.NEXT_ADDRESS_MS, deadline.signal, async (target, signal) => {
-      // Each address has the full time, counted from its own start.
-      deadline.restart()
-      const connection = await this.#options.node.libp2p.dial(target.decapsulateCode(CODE_P2P), { signal })
-      if (peer === undefined || connection.remotePeer.toString() === peer)
-        return [target, connection] as const
-      hangUp(connection, 'another peer')
-      throw new NetworkError('refused', `${what}: another peer answers there, not the named one`)
-    })
   }
 
   /** Closes connections whose gossip stream broke. Runs until the host stops. */
@@ -168,7 +150,7 @@ export class Membership {
     const suspects = new Set<PeerName>()
     while (!stopping.aborted) {
       await sleep(gossipCheckMs, stopping).catch(() => undefined)
-      for (const [peer, identity] of this.#members) {
+      for (const [peer, { identity }] of this.#members) {
         if (!hasBrokenGossip(this.#connectionsTo(peer), identity)) suspects.delete(peer)
         else if (suspects.delete(peer)) {
           log('gossip stream lost, reconnecting', { peer }, 'debug')
@@ -185,7 +167,9 @@ export class Membership {
     const guests = open.map((connection) => {
       const peer = connection.remotePeer.toString()
       const usedAt = connection.streams.some(isRequest) ? monotonic() : (this.#usedAt.get(peer) ?? 0)
-      return { connection, peer, host: hostOf(connection.remoteAddr), isKept: isImportant(peer), usedAt }
+      const place = this.#connectionsTo(peer).indexOf(connection)
+      const isKept = isImportant(peer) && place < limits.MAX_KEPT_CONNECTIONS_PER_PEER
+      return { connection, peer, host: hostOf(connection.remoteAddr), isKept, usedAt }
     })
     const leaver = firstToLeave(guests, tuning?.shareOfHost ?? limits.CONNECTIONS_SHARE_OF_HOST)
     if (leaver === undefined) return
@@ -244,7 +228,7 @@ export class Membership {
 
   #onMember(connection: Connection, identity: IdentifyResult): void {
     const peer = connection.remotePeer.toString()
-    this.#members.set(peer, identity)
+    this.#members.set(peer, { peer: peerFrom(identity), identity })
     this.#options.log('peer connected', { peer, direction: connection.direction }, 'info')
     if (this.#options.isImportant(peer)) this.weigh(peer)
   }
@@ -257,6 +241,16 @@ export class Membership {
   #forget(peer: PeerName): void {
     if (this.#members.delete(peer)) this.#options.log('peer disconnected', { peer }, 'info')
   }
+}
+
+/** A peer chooses the addresses that it reports, and operators read them. So only usable ones with its own id count. */
+function peerFrom({ listenAddrs, connection }: IdentifyResult): Peer {
+  const id = connection.remotePeer.toString()
+  const reported = listenAddrs
+    .slice(0, limits.MAX_ADDRESSES_PER_PEER)
+    .map((address) => withPeer(address, id))
+    .filter((address) => /^[!-~]{1,512}$/.test(address) && usablePeerAt(address) === id)
+  return { id, addresses: reported.length > 0 ? reported : [withPeer(connection.remoteAddr, id)] }
 }
 
 /** Closes a connection without waiting for the other side. `abort` alone leaves a WebSocket open, because it uses a forbidden close code. */

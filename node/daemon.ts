@@ -2,9 +2,11 @@
 
 import { readFile } from 'node:fs/promises'
 import { equalBytes } from '../base/index.ts'
+import { validatorAddresses } from '../client/index.ts'
 import { publicKeyOf } from '../crypto/index.ts'
 import { genesisAt, type State } from '../ledger/index.ts'
 import { type Answerer, createLibp2pTransport, type Libp2pTransport, withAnswerer } from '../network/index.ts'
+import { usableAddresses } from '../network/multiaddrs.ts'
 import {
   memoryJournal,
   memoryLastSigned,
@@ -55,7 +57,7 @@ export async function startDaemon(options: {
   const { home, logger, signal } = options
   const { directory } = home
   let { settings, genesis } = home
-  let addresses = bootstrapOf(home, options.peers)
+  let addresses = bootstrapOf(home, logger, options.peers)
   let node: RunningNode | undefined
   let http: HttpServer | undefined
   let web: RunningWeb | undefined
@@ -94,7 +96,7 @@ export async function startDaemon(options: {
     throw nodeError(error, directory)
   }
   const keepConnected = (): void => {
-    const next = bootstrapOf({ ...home, settings, genesis }, options.peers)
+    const next = bootstrapOf({ ...home, settings, genesis }, logger, options.peers)
     ports.keep(next)
     // After `keep`, because the log lines about disconnected peers still need the old addresses.
     addresses = next
@@ -176,15 +178,23 @@ async function openPorts(
   }
 }
 
+/** The addresses to keep, the operator's first. Skips unusable ones of validators, because the ledger accepts them. */
 function bootstrapOf(
   { genesis, keys, settings }: Pick<Home, 'genesis' | 'keys' | 'settings'>,
+  logger: RootLogger,
   more: readonly string[] = [],
 ): readonly string[] {
   const own = keys.validator === undefined ? undefined : publicKeyOf(keys.validator)
   const others = genesis.validators.filter(
     ({ publicKey }) => own === undefined || !equalBytes(publicKey, own),
   )
-  return [...new Set([...others.flatMap(({ addresses }) => addresses), ...settings.peers, ...more])]
+  const usable = others.map(({ name, addresses: listed }) => {
+    const addresses = usableAddresses(listed)
+    for (const address of listed.filter((one) => !addresses.includes(one)))
+      logger.warn('unusable address of a validator is skipped', { validator: name, address })
+    return { addresses }
+  })
+  return [...new Set([...more, ...settings.peers, ...validatorAddresses(usable)])]
 }
 
 /** Removes clients from the fields of a network log line and keeps nodes, because no log may link a client's connection to the arrival of a ballot (T38). */

@@ -14,6 +14,8 @@ import { orFail } from '../../office/error.ts'
 import { nameOf } from '../../office/names.ts'
 import type { Connection } from '../../office/network.ts'
 import { indent } from '../../office/text.ts'
+import { addressLines } from './addresses.ts'
+import { shellWord } from './intent.ts'
 
 export interface Council {
   readonly read: CertifiedGovernance
@@ -232,7 +234,7 @@ function convictedText(convicted: ReturnType<typeof convictedView>): string {
     `${name} contradicted itself at height ${contradictedAt}: it signed two conflicting statements, which an honest validator never does. The evidence is`,
     `transaction ${evidence} in block ${convictedAt}.`,
     'Somebody else may have its key. It can no longer propose or approve decisions, but it still votes on blocks until the others decide that it leaves:',
-    `  psephos governance propose leave "${name}" --home DIR`,
+    `  psephos governance propose leave ${shellWord(name)} --home DIR`,
   ].join('\n')
 }
 
@@ -246,6 +248,7 @@ function motionText(motion: OpenMotion, council: Council): string {
   return [
     `${measure}, from height ${from} on`,
     ...keys,
+    ...addressLines(motion.measure).map((line) => `  ${line}`),
     `  approved by ${listText(approved)}; ${needed} more needed of ${listText(missing)}`,
     `  up to height ${until}, ${inTime(until, council)}: psephos governance approve ${id.slice(0, SHORT_ID)} --home DIR`,
   ].join('\n')

@@ -14,6 +14,7 @@ import { lookUntil, send } from '../../office/transact.ts'
 import type { Context } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'
 import { MOTION_DIGITS_MIN } from '../limits.ts'
+import { addressLines, requireUsableAddresses } from './addresses.ts'
 import { type Council, councilJson, councilText, outcomeText, readCouncil } from './decisions.ts'
 
 export interface DecideOptions extends NetworkOptions {
@@ -45,7 +46,7 @@ export async function runGovernanceApprove(
     throw usageError(
       `give the id of a motion, or its first digits: ${MOTION_DIGITS_MIN} to 64 lower-case hexadecimal digits, as in psephos governance list`,
     )
-  await withValidator(options, context, async (connection, validator) => {
+  await withValidator(options, context, async (connection, validator, { genesis }) => {
     const isNamed = (motion: OpenMotion): boolean => toHex(motion.id).startsWith(id)
     const { decisions, motions } = await lookUntil(
       async () => orFail(await connection.client.governance()).governance,
@@ -59,6 +60,8 @@ export async function runGovernanceApprove(
       )
     if (others.length > 0)
       throw new OfficeError('unknown-motion', `the ids of several motions begin with ${id}; give more digits`)
+    requireUsableAddresses(found.measure, genesis.at(Number.POSITIVE_INFINITY))
+    for (const line of addressLines(found.measure)) context.progress(line)
     const unsigned = { kind: 'approval', validator: validator.publicKey, motion: found.id } as const
     const approval = signTransaction(connection.trust.networkId, unsigned, validator.privateKey)
     await decide(connection, approval, { ...found, decisions }, options, context)

@@ -61,6 +61,11 @@ export function joiningOf(card: Card, inPlaceOf: string | undefined, decided: Ge
   return ok({ kind: 'offices', changes })
 }
 
+/** Quotes a name for a command that people copy into a shell. The shell must run no part of it. */
+export function shellWord(name: string): string {
+  return /["$`\\!]/.test(name) ? `'${name.replaceAll("'", "'\\''")}'` : `"${name}"`
+}
+
 function seatsOf(card: Card): readonly { readonly office: Office; readonly holder: GenesisValidator }[] {
   const holder = (publicKey: string, addresses: readonly string[]): GenesisValidator => ({
     name: card.name,
@@ -86,7 +91,10 @@ function seatFault(
     return `"${same.name}" is already ${office} with the key of this card; for a new key, "${name}" must make a new card`
   const namesake = holders.find((holder) => holder.name === name)
   if (namesake === undefined || namesake === before) return undefined
-  return `there already is a ${office} "${name}" with another key; if this card is for their new key, add --in-place-of "${name}"; otherwise the new ${office} needs another name`
+  return (
+    `there already is a ${office} "${name}" with another key; if this card is for their new key, ` +
+    `add --in-place-of ${shellWord(name)}; otherwise the new ${office} needs another name`
+  )
 }
 
 /** Builds the measure by which a party leaves the given offices; by default an institution leaves as validator and trustee, others leave their one office. */

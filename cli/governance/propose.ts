@@ -15,6 +15,7 @@ import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { checkAge } from '../../office/founding/founding.ts'
 import type { Context } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
+import { requireUsableAddresses } from './addresses.ts'
 import { SHORT_ID } from './decisions.ts'
 import { type DecideOptions, decide, withValidator } from './governance.ts'
 import { type Intent, type IntentRefusal, joiningOf, leavingOf, parameterOf, scheduled } from './intent.ts'
@@ -77,6 +78,7 @@ async function propose(
   await withValidator(options, context, async (connection, validator, { read, genesis }) => {
     const intent = orFail(intentOf(genesis.at(Number.POSITIVE_INFINITY)))
     const measure = orFail(scheduled(intent, options.at, read, genesis.next))
+    requireUsableAddresses(measure, genesis.at(Number.POSITIVE_INFINITY))
     const { decisions, motions } = read.governance
     if (options.at === undefined) requireNew(measure, motions)
     const unsigned = { kind: 'motion', validator: validator.publicKey, decisions, measure } as const

@@ -11,6 +11,7 @@ import {
   transactionId,
   verifyTransaction,
 } from '../../../ledger/index.ts'
+import { peerNameOf } from '../../../network/index.ts'
 import { createHome, encodeCard } from '../../../node/index.ts'
 import { type Lies, viewOf } from '../../support/certified-peers.ts'
 import { evidenceAgainst } from '../../support/evidence-builders.ts'
@@ -93,6 +94,25 @@ const KNOWN: ReadonlySet<RejectionCode> = new Set(['motion-exists', 'already-app
 const PROPOSE = ['propose', 'upgrade', '--protocol', '2', '--at', '500'] as const
 
 describe('psephos governance', () => {
+  it('shows the addresses in a motion, and approves none that nodes cannot use', () =>
+    inTown(async ({ chain, run }) => {
+      const good = `/ip4/127.0.0.1/tcp/1/p2p/${peerNameOf(privateKeyOf('new'))}`
+      const approve = (author: string, addresses: readonly string[]): Promise<CommandRun> => {
+        const joining = { name: 'new', publicKey: keyOf('new'), addresses }
+        const changes = [{ office: 'validator', joining }] as const
+        const motion = aMotionFor(chain, author, { kind: 'offices', from: 100, changes })
+        extend(chain, [motion])
+        return run('validator 1', 'approve', toHex(transactionId(motion)))
+      }
+      const refused = await approve('validator 4', [good, good.slice(0, -1)])
+      assert.match(refused.stderr, /measure-invalid: nodes cannot use the address /)
+      assert.equal(governance(chain.state).motions[0]!.approvals.length, 1)
+      const approved = await approve('validator 3', [good])
+      assert.equal(approved.exitCode, 0, approved.stderr)
+      for (const text of [approved.stderr, (await run(undefined, 'list')).stdout])
+        assert.ok(text.includes(`address of new: ${good}`), text)
+    }))
+
   it('takes an upgrade from a proposal over approvals to a decision, and lists who is missing on the way', () =>
     inTown(async ({ chain, run }) => {
       const nothing = await run(undefined, 'list')

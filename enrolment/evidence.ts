@@ -32,6 +32,8 @@ export interface EvidenceHead {
   readonly registrars?: readonly string[]
   /** The names of these registrars in the genesis file, by their keys. Older files have none. */
   readonly names?: Readonly<Record<string, string>>
+  /** When the export began, by the desk's clock, in milliseconds since 1970. Older files do not say it. */
+  readonly exportedAt?: number
   readonly key: DeskKey
   readonly providerKeys: readonly JWK[]
 }
@@ -49,6 +51,7 @@ const HEAD: z.ZodType<EvidenceHead> = z.object({
   ...{ electionName: z.string(), registrar: z.string() },
   registrars: z.array(z.string()).exactOptional(),
   names: z.record(z.string(), z.string()).exactOptional(),
+  exportedAt: z.int().min(0).exactOptional(),
   key: z.object({
     ...{ publicKey: z.string(), registrar: z.string() },
     ...{ until: z.number(), signature: z.string() },

@@ -48,6 +48,8 @@ export interface Merged {
   readonly electionName: string
   /** The registrars whose desks' files count. */
   readonly desks: readonly string[]
+  /** The first lines of all files, also of those that do not count. */
+  readonly given: readonly EvidenceHead[]
   readonly people: People
   /** Who is on the roll of the election, or on those of its exchanges, by the ids (UUID) of these. */
   readonly rolls: ReadonlyMap<string, readonly Enrollee[]>
@@ -71,7 +73,7 @@ export async function mergeEvidence(
   voters: VoterList,
   { onEntry, ...known }: MergeSteps = {},
 ): Promise<Merged> {
-  const { files, faults: differing } = await countingFiles(paths, known)
+  const { files, given, faults: differing } = await countingFiles(paths, known)
   const heads = files.map(({ head }) => head)
   const { terms } = heads[0]!
   const { keys, faults: unknownKeys } = commonKeys(heads)
@@ -110,6 +112,7 @@ export async function mergeEvidence(
   return {
     ...{ terms, electionName: commonName(heads), desks: heads.map(({ registrar }) => registrar) },
     ...{ people, rolls: rollsOf(terms, standing), enrolled: standing.length, faults },
+    given,
   }
 }
 
@@ -117,7 +120,7 @@ export async function mergeEvidence(
 async function countingFiles(
   paths: readonly string[],
   { registrars, registrarName }: MergeSteps,
-): Promise<{ readonly files: readonly File[]; readonly faults: readonly MergeFault[] }> {
+): Promise<Pick<Merged, 'given' | 'faults'> & { readonly files: readonly File[] }> {
   // In an order that does not depend on the command.
   const all = (await Promise.all(paths.map(async (path) => ({ path, head: await readHead(path) })))).sort(
     (a, b) => (a.head.key.registrar < b.head.key.registrar ? -1 : 1),
@@ -132,14 +135,15 @@ async function countingFiles(
   const agreeing = agreeingFiles(all)
   if (agreeing.length === 0) throw termsDiffer(named(all))
   const heads = named(agreeing)
+  const given = named(all)
   const faults: MergeFault[] = []
-  for (const [i, head] of named(all).entries()) {
+  for (const [i, head] of given.entries()) {
     if (agreeing.includes(all[i]!)) continue
     // Otherwise a forged first line would put an honest desk out of the count.
     await verifyEvidence(all[i]!.path)
     faults.push(otherTerms(heads[0]!, head))
   }
-  return { files: agreeing.map(({ path }, i) => ({ path, head: heads[i]! })), faults }
+  return { files: agreeing.map(({ path }, i) => ({ path, head: heads[i]! })), given, faults }
 }
 
 /** Reads a file to its end, where the desk's signature is. Fails if it is incomplete or was altered. */

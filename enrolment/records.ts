@@ -108,7 +108,9 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   const terms = termsOf(settings, { network, exchanges })
   const registrars = facts.registrars.map(([publicKey]) => publicKey)
   const names = Object.fromEntries(facts.registrars)
-  const head = { terms, electionName, registrar: registrarOf(facts, key), registrars, names }
+  // Before the entries are copied, so that the file has all that the desk had at this time.
+  const exportedAt = Date.now()
+  const head = { terms, electionName, registrar: registrarOf(facts, key), registrars, names, exportedAt }
   return withRecords(settings, (_people, book) => writeEvidence(out, head, book, key))
 }
 

@@ -11,8 +11,9 @@ import { writeRoll } from '../office/voters/credentials.ts'
 import { warnOfWeights } from '../office/voters/roll.ts'
 import { votersIn } from '../office/voters/voters-in.ts'
 import type { WeightReport } from '../office/voters/weight-report.ts'
+import { completenessWarnings } from './completeness.ts'
 import { readLetters } from './letters.ts'
-import { type Enrollee, type MergeFault, mergeEvidence } from './merge.ts'
+import { type Enrollee, type Merged, type MergeFault, mergeEvidence } from './merge.ts'
 import type { Listed, People } from './people.ts'
 import { exchangesOf } from './terms.ts'
 
@@ -74,11 +75,7 @@ export async function makeRolls(
     onEntry: (done) => tell(() => `entries: ${done} verified`),
   })
   const { terms, people, faults, enrolled, desks, electionName } = merged
-  if (2 * desks.length <= terms.audiences.length)
-    desk.warn(
-      `The election has ${terms.audiences.length} enrolment desks, but the files of only ${desks.length} count. ` +
-        'A cheating desk could decide the roll: get the other files before you publish or sign it.',
-    )
+  warnOfFiles(merged, desk)
   if (enrolled === 0)
     throw new OfficeError(
       'nobody-enrolled',
@@ -128,6 +125,15 @@ export async function makeRolls(
       ),
     }),
   }
+}
+
+function warnOfFiles({ terms, desks, given }: Merged, desk: Desk): void {
+  if (2 * desks.length <= terms.audiences.length)
+    desk.warn(
+      `The election has ${terms.audiences.length} enrolment desks, but the files of only ${desks.length} count. ` +
+        'A cheating desk could decide the roll: get the other files before you publish or sign it.',
+    )
+  for (const warning of completenessWarnings(given, terms, Date.now())) desk.warn(warning)
 }
 
 async function writeRegister(path: string, enrollees: readonly Enrollee[]): Promise<void> {

@@ -8,7 +8,7 @@
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
-import { toHex } from '../../base/index.ts'
+import { reasonOf, toHex } from '../../base/index.ts'
 import {
   type Client,
   type DeskNotice,
@@ -30,7 +30,7 @@ import { desktopOpener, openBrowser } from '../browser.ts'
 import type { Context } from '../context.ts'
 import { type EnrolmentFile, enrolmentPath, readEnrolmentFile, writeEnrolmentFile } from './enrolment-file.ts'
 import { desksAfter, markAsSent, otherLogIn, sayHandedIn, setAside, unconfirmed } from './hand-in.ts'
-import { AGAIN, reasonOfRefusal } from './refusals.ts'
+import { AGAIN, OR_NEXT, reasonOfRefusal } from './refusals.ts'
 import { type LogInResult, logInResultIn, OTHER_NONCE, openWayBack, type WayBack } from './way-back.ts'
 
 export interface LogInOptions extends NetworkOptions {
@@ -51,6 +51,9 @@ interface ChosenDesk {
 /** Tokens have their times in whole seconds. After this pause, any new token is later than the voter's. */
 const TOKEN_SECOND_MS = 1100
 
+/** Maximum number of addresses taken from a notice. Thousands would use up the connections, and overfill the file. */
+const NAMED_DESKS_MAX = 64
+
 export async function enrolWithLogIn(options: LogInOptions, context: Context): Promise<void> {
   const { election: uuid, out } = options
   requireUuid(uuid)
@@ -62,7 +65,7 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
     return sayHandedIn(out, before, context)
   await withNetwork(options, context, async (connection) => {
     const { client } = connection
-    const logIn = desksAfter(options.logIn, before?.failedAt)
+    const logIn = desksAfter(options.logIn, before?.failedAt ?? before?.begunAt)
     const desk = await chooseDesk({ ...options, logIn }, toHex(connection.trust.networkId), context)
     const kept = before?.failedAt === undefined && before?.begunAt === desk.address ? before : undefined
     if (before !== undefined && kept === undefined) await setAside(out, before, context)
@@ -108,15 +111,13 @@ async function chooseDesk(
       requireOpen(notice)
       return { address, notice }
     } catch (error) {
-      if (!(error instanceof PsephosError || error instanceof OfficeError)) throw error
-      if (failure !== undefined) warn(reasonIn(failure))
+      // No failure at one desk may keep the voter from the others.
+      if (failure !== undefined) warn(reasonOf(failure))
       failure = error
     }
   }
   throw failure instanceof PsephosError ? new OfficeError(failure.code, failure.message) : failure
 }
-
-const reasonIn = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
 function requireOpen({ opensAt, closesAt, contact }: DeskNotice): void {
   const now = Date.now()
@@ -171,11 +172,11 @@ async function logInAndHandIn(
       const result = await withToken(await nextLogIn(wayBack, options, context), address)
       if ('refused' in result) {
         if (result.refused === OTHER_NONCE) throw otherLogIn(address)
-        context.warn(`${reasonOfRefusal(result.refused)}. ${AGAIN}`)
+        context.warn(`${reasonOfRefusal(result.refused)}. ${AGAIN}${options.logIn.length > 1 ? OR_NEXT : ''}`)
         continue
       }
       context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'desk')}`)
-      const desks = [address, ...notice.desks, ...options.logIn]
+      const desks = [address, ...notice.desks.slice(0, NAMED_DESKS_MAX), ...options.logIn]
       const entry = { entry: JSON.stringify(file.entry), token: result.token, desks }
       await wait(TOKEN_SECOND_MS)
       await markAsSent(options.out, file, address)

@@ -22,6 +22,7 @@ const REASONS: Readonly<Record<DeskFailure['code'], string>> = {
 }
 
 export const AGAIN = 'To try again, open the same address again'
+export const OR_NEXT = '. Or stop the command and repeat it: it then takes the next desk'
 
 /** Says what a refusal means, and what to do. A desk may know more codes than this release. */
 export function reasonOfRefusal(code: string, message: string = code.slice(0, 40)): string {

@@ -78,7 +78,8 @@ function defineExport(enrolment: Command): void {
     .requiredOption('--out <file>', 'the new file')
     .explain(`
 The file has every entry with its log-in, as the identity provider has signed it. So each registrar can check all of
-them. It is as confidential as the list of voters. Export when enrolment is over; it works while the desk runs.`)
+them. It is as confidential as the list of voters. Export more than 15 minutes after the end of enrolment, when no
+late entries can come. It works while the desk runs.`)
     .examples('psephos enrolment export --config enrolment.yaml --out athens.evidence')
     .runs(async () => (await import('./roll.ts')).runExport)
 }

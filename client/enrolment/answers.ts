@@ -4,11 +4,16 @@ import type { DeskKey, DeskNotice, DeskRefusal, EntryReceipt } from './messages.
 type Fields = Readonly<Record<string, unknown>>
 type Types<T> = { readonly [K in keyof T]-?: 'string' | 'number' }
 
+/** Numbers are versions and times. A calendar cannot write each negative time, and JSON cannot store infinity. */
+function hasType(value: unknown, type: 'string' | 'number'): boolean {
+  return typeof value === type && (typeof value !== 'number' || (Number.isFinite(value) && value >= 0))
+}
+
 /** Returns the fields of these types; undefined if one is missing. */
 function fieldsIn<T>(value: unknown, types: Types<T>): T | undefined {
   if (typeof value !== 'object' || value === null) return undefined
   const names = Object.keys(types)
-  const isRight = names.every((name) => typeof (value as Fields)[name] === types[name as keyof T])
+  const isRight = names.every((name) => hasType((value as Fields)[name], types[name as keyof T]))
   return isRight ? (Object.fromEntries(names.map((name) => [name, (value as Fields)[name]])) as T) : undefined
 }
 

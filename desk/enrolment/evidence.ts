@@ -8,6 +8,7 @@ import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { calendarTime } from '../../base/index.ts'
 import { agreeingFiles } from '../../enrolment/agreement.ts'
+import { exportTime, isOlder } from '../../enrolment/completeness.ts'
 import { type EvidenceHead, readHead } from '../../enrolment/evidence.ts'
 import { type MergeFault, verifyEvidence } from '../../enrolment/merge.ts'
 import { quoted } from '../../enrolment/names.ts'
@@ -20,7 +21,7 @@ import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { JsonFile } from '../folder/json-file.ts'
-import { type Brought, STANDINGS, type Standing, standingOf } from './standing.ts'
+import { STANDINGS, type Standing, standingOf } from './standing.ts'
 
 /** Maximum number of people that a stored fault names. */
 const NAMES_MAX = 1_000
@@ -39,12 +40,14 @@ export interface Counted {
   readonly isExchange: boolean
   /** When the voters can no longer log in, in milliseconds since 1970. */
   readonly closesAt: number
-  /** The time at or after which the files of most desks were brought. */
+  /** The time at or after which the files of most desks were exported. */
   readonly at: number
   /** Whether the files are enough to sign. Undefined if an earlier release counted them. */
   readonly standing?: Standing
   /** The keys of the registrars whose files are missing, or are from before the end. */
   readonly awaited?: readonly string[]
+  /** The keys of the registrars whose files have no time of export. */
+  readonly undated?: readonly string[]
   /** When each file was brought, by its registrar's key. */
   readonly brought?: Readonly<Record<string, number>>
   /** The names of the registrars whose desks have told what they have. */
@@ -64,6 +67,7 @@ const COUNTED: z.ZodType<Counted> = z.object({
   ...{ closesAt: z.number().default(0), at: z.number().default(0) },
   standing: z.enum(STANDINGS).exactOptional(),
   awaited: z.array(z.string()).exactOptional(),
+  undated: z.array(z.string()).exactOptional(),
   brought: z.record(z.string(), z.number()).exactOptional(),
   desks: z.array(z.string()).default([]),
   ...{ enrolled: z.int().default(0), eligible: z.int().default(0) },
@@ -105,13 +109,16 @@ export interface Expected {
   readonly registrarName: (key: string) => string
 }
 
-interface Stored extends Brought {
+interface Stored {
+  /** The registrar's public key in hexadecimal. */
+  readonly registrar: string
+  readonly broughtAt: number
   readonly path: string
   readonly head: EvidenceHead
 }
 
 /**
- * Stores the evidence of a desk, in place of an earlier file of the same registrar, and counts again. A file that
+ * Stores the evidence of a desk, in place of an older file of the same registrar, and counts again. A file that
  * differs from the others is kept, too, because the next file can show that it is the honest one.
  */
 export async function bringEvidence(
@@ -136,15 +143,18 @@ export async function bringEvidence(
       throw new OfficeError('evidence-invalid', `the key ${registrar} is no registrar of this election`)
     await verifyEvidence(path)
     const stored = await storedFiles(folder, expected)
+    const earlier = stored.find((one) => one.registrar === registrar)
+    // Each registrar has files of the others, and can pass an old one on.
+    if (earlier !== undefined && isOlder(head, earlier.head))
+      throw new OfficeError('evidence-older', `a newer file of ${expected.registrarName(registrar)} is here`)
     const others = stored.filter((one) => one.registrar !== registrar)
     const counted = await count(
       folder,
-      [...others, { path, head, registrar, at: Date.now() }],
+      [...others, { path, head, registrar, broughtAt: Date.now() }],
       expected,
       desk,
     )
     // The file keeps the name that an earlier release gave it.
-    const earlier = stored.find((one) => one.registrar === registrar)
     await rename(path, earlier?.path ?? join(directory, `${registrar}.evidence`))
     await keepCount(folder, counted)
   } finally {
@@ -171,8 +181,8 @@ async function storedFiles(folder: ElectionFolder, { registrars }: Expected): Pr
       const path = join(directory, name)
       const head = await readHead(path)
       const { registrar } = head.key
-      const at = counted.brought?.[registrar] ?? Math.min(counted.at, (await stat(path)).mtimeMs)
-      return { path, head, registrar, at }
+      const broughtAt = counted.brought?.[registrar] ?? Math.min(counted.at, (await stat(path)).mtimeMs)
+      return { path, head, registrar, broughtAt }
     }),
   )
   // An earlier release also stored files of keys that are no registrars.
@@ -181,12 +191,14 @@ async function storedFiles(folder: ElectionFolder, { registrars }: Expected): Pr
 
 async function count(
   folder: ElectionFolder,
-  all: readonly Stored[],
+  files: readonly Stored[],
   { voters, registrars, registrarName }: Expected,
   desk: Desk,
 ): Promise<Counted> {
-  const brought = Object.fromEntries(all.map(({ registrar, at }) => [registrar, at]))
-  const empty = COUNTED.parse({ version: 1, brought, eligible: voters.voters })
+  const all = files.map((one) => ({ ...one, at: exportTime(one.head, one.broughtAt) }))
+  const brought = Object.fromEntries(all.map(({ registrar, broughtAt }) => [registrar, broughtAt]))
+  const undated = all.filter(({ head }) => head.exportedAt === undefined).map(({ registrar }) => registrar)
+  const empty = COUNTED.parse({ version: 1, brought, undated, eligible: voters.voters })
   const agreeing = agreeingFiles(all)
   const terms = agreeing[0]?.head.terms
   if (terms === undefined)
@@ -207,7 +219,7 @@ async function count(
   })
   return {
     ...empty,
-    ...standingOf({ all, agreeing, terms, hasFaults: made?.faults.length !== 0 }, registrars),
+    ...standingOf({ all, agreeing, terms }, registrars),
     lists,
     isExchange: terms.exchanges.length > 0,
     closesAt: calendarTime(Math.max(0, terms.closesAt)),

@@ -1,5 +1,7 @@
 /** Who has enrolled: brings what the enrolment desks have, says who is missing, and signs the lists when enrolment is over. */
 import { fromHex, toHex } from '../../base/index.ts'
+import { finalFrom } from '../../enrolment/completeness.ts'
+import { LATE_ENTRY_MS } from '../../enrolment/limits.ts'
 import type { Desk } from '../../office/desk.ts'
 import { orFail } from '../../office/error.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
@@ -92,14 +94,20 @@ ${actions(button(t.bring, 'bring', counted !== undefined && now > counted.closes
 }
 
 /** How many have enrolled, and whom to remind. */
-function countedHtml({ texts, now }: Visit, { uuid, name }: ElectionVisit, counted: Counted): Html {
+function countedHtml(
+  { texts, now }: Visit,
+  { uuid, name, situation }: ElectionVisit,
+  counted: Counted,
+): Html {
   const t = texts.enrolment
   const { enrolled, eligible, desks, at, closesAt, faults, hasMissing } = counted
   if (counted.standing === 'differing') return html`<p class="panel">${texts.errors['terms-differ']}</p>`
   const until = dateText(texts, closesAt)
   const isOpen = now < closesAt
+  const undated = (counted.undated ?? []).map((key) => situation.nameOf(fromHex(key)!))
   return html`<p class="lead">${t.counted(enrolled, eligible)}</p>
 <p class="quiet">${t.asOf(namesText(texts, desks), timeText(texts, at, now))} ${isOpen ? t.until(until) : t.over(until)}</p>
+${undated.length === 0 ? undefined : html`<p class="panel">${t.undated(namesText(texts, undated))}</p>`}
 ${hasMissing ? html`<p><a class="button secondary" href="${linkTo('missing', { election: uuid })}">${t.saveMissing}</a></p>` : undefined}
 ${hasMissing && isOpen ? html`<details><summary>${t.remind}</summary>${readyText(texts, 'reminder', t.remind, t.reminder(name, until))}</details>` : undefined}
 ${faults.length === 0 ? undefined : html`<div class="panel"><h2>${t.faults}</h2>${faultList(faults)}</div>`}`
@@ -121,7 +129,8 @@ function isDoubtful({ reading }: ElectionVisit, { standing, desks }: Counted): b
 }
 
 function isSignable({ standing, at, closesAt, rolls }: Counted, now: number): boolean {
-  return standing !== 'differing' && standing !== 'few' && rolls.length > 0 && Math.min(now, at) >= closesAt
+  const isFinal = Math.min(now, at) >= finalFrom({ closesAt })
+  return standing !== 'differing' && standing !== 'few' && rolls.length > 0 && isFinal
 }
 
 function signing(
@@ -138,8 +147,9 @@ function signing(
   if (standing === 'differing' || standing === 'few')
     return html`<div class="panel"><p>${t.few}</p>${missing}</div>`
   if (now < closesAt) return missing
-  // The desks take entries until the end, so earlier files can lack some.
-  if (at < closesAt) return html`<p class="panel">${t.bringAgain}</p>`
+  // The desks take entries for a while after the end, so earlier files can lack some.
+  if (at < finalFrom(counted))
+    return html`<p class="panel">${t.bringAgain(LATE_ENTRY_MS / 60_000)}</p>${missing}`
   if (rolls.length === 0) return html`${missing}<p class="panel">${t.nobody}</p>`
   const options = [
     { value: 'yes', text: t.completeYes },

@@ -1,7 +1,8 @@
 /**
  * Decides whether the files are enough to sign. The network names the registrars, but not those that run a desk: only
- * the files say how many desks there are. So the clerk confirms it, unless the files of most registrars agree.
+ * the files say how many desks there are. So the clerk confirms it, unless each registrar has a current file.
  */
+import { finalFrom } from '../../enrolment/completeness.ts'
 import type { Terms } from '../../enrolment/terms.ts'
 
 /**
@@ -15,7 +16,7 @@ export type Standing = (typeof STANDINGS)[number]
 export interface Brought {
   /** The registrar's public key in hexadecimal. */
   readonly registrar: string
-  /** When it was brought, in milliseconds since 1970. */
+  /** The latest time at which it can have been exported, in milliseconds since 1970. */
   readonly at: number
 }
 
@@ -24,23 +25,23 @@ interface Files {
   /** The files with the terms of most files. */
   readonly agreeing: readonly Brought[]
   readonly terms: Terms
-  readonly hasFaults: boolean
 }
 
 /** Returns the standing, the time that the files of most desks reach, and the registrars whose files are awaited. */
 export function standingOf(
-  { all, agreeing, terms, hasFaults }: Files,
+  { all, agreeing, terms }: Files,
   registrars: readonly string[],
 ): { readonly standing: Standing; readonly at: number; readonly awaited: readonly string[] } {
   // Each desk has one client id at the provider.
   const desks = Math.max(all.length, Math.min(terms.audiences.length, registrars.length))
   const times = agreeing.map(({ at }) => at).sort((a, b) => b - a)
   const at = times[Math.floor(desks / 2)]
-  // A file from before the end can lack entries.
-  const current = agreeing.filter((one) => one.at >= terms.closesAt || times[0]! < terms.closesAt)
-  const settled = [...current, ...all.filter((one) => !agreeing.includes(one))]
+  // A file from before the end can lack entries. One with other terms can be from before the settings were changed.
+  const end = finalFrom(terms)
+  const isOver = times[0]! >= end
+  const settled = all.filter((one) => one.at >= end || !isOver)
   const awaited = registrars.filter((key) => !settled.some(({ registrar }) => registrar === key))
   if (at === undefined) return { standing: 'few', at: times[0]!, awaited }
-  const isSure = awaited.length === 0 || (2 * current.length > registrars.length && !hasFaults)
+  const isSure = isOver && awaited.length === 0
   return { standing: isSure ? 'agreed' : 'doubtful', at, awaited }
 }

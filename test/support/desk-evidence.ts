@@ -51,7 +51,12 @@ export async function someEvidence(
   const key = aDeskKey(network, election, privateKeyOf(registrar), closesAt + 3_600_000)
   return inTemporaryDirectory(async (directory) => {
     const path = join(directory, toHex(systemRandom(8)))
-    await writeEvidence(path, { terms, electionName: 'The bridge', registrar }, book, key)
+    await writeEvidence(
+      path,
+      { terms, electionName: 'The bridge', registrar, exportedAt: Date.now() },
+      book,
+      key,
+    )
     return new Uint8Array(await readFile(path))
   })
 }

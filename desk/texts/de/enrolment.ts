@@ -33,7 +33,7 @@ export const ENROLMENT: Texts['enrolment'] = {
   title: 'Wer sich angemeldet hat',
   counted: (enrolled, eligible) => `${enrolled} von ${eligible} Wählern haben sich angemeldet.`,
   asOf: (desks, time) =>
-    desks === '' ? `Übernommen: ${time}.` : `Nach den Diensten von ${desks}, übernommen: ${time}.`,
+    desks === '' ? `Stand der Dateien: ${time}.` : `Nach den Diensten von ${desks}, Stand: ${time}.`,
   until: (time) => `Die Anmeldung endet: ${time}.`,
   over: (time) => `Die Anmeldung endete: ${time}.`,
   saveMissing: 'Liste derer speichern, die fehlen',
@@ -49,8 +49,12 @@ export const ENROLMENT: Texts['enrolment'] = {
     'Darin steht, wer sich angemeldet hat. Behandeln Sie sie so vertraulich wie das Wählerverzeichnis.',
   bring: 'Diese Datei übernehmen',
   noFile: 'Wählen Sie eine Datei aus.',
-  bringAgain:
-    'Die Anmeldung ist zu Ende, aber diese Dateien sind älter. Übernehmen Sie neue von allen Diensten, damit niemand fehlt, der sich am Schluss angemeldet hat.',
+  bringAgain: (minutes) =>
+    'Die Anmeldung ist zu Ende, aber in diesen Dateien können die letzten Anmeldungen fehlen. ' +
+    `Übernehmen Sie von allen Diensten neue, die mehr als ${minutes} Minuten nach dem Ende erstellt wurden.`,
+  undated: (names) =>
+    `In den Dateien dieser Registerstellen steht nicht, wann sie erstellt wurden: ${names}. Sie zählen. ` +
+    'Holen Sie jede Datei direkt bei ihrer Registerstelle, und fragen Sie, ob es die letzte ist.',
   nobody: 'Niemand hat sich angemeldet, deshalb gibt es kein Verzeichnis zu unterschreiben.',
   few: 'Sie können unterschreiben, wenn die Dateien von mehr als der Hälfte der Anmeldedienste übereinstimmen.',
   awaited: (names) => `Eine aktuelle Datei fehlt von: ${names}.`,

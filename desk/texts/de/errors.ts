@@ -31,6 +31,8 @@ export const ERRORS: Texts['errors'] = {
 
   'evidence-invalid':
     'Diese Datei ist beschädigt oder gehört zu einer anderen Abstimmung. Bitten Sie diesen Anmeldedienst um eine neue.',
+  'evidence-older':
+    'Sie haben schon eine neuere Datei dieses Anmeldedienstes übernommen. Die neuere Datei gilt weiter.',
   'terms-differ':
     'Die Anmeldedienste haben verschiedene Einstellungen, zum Beispiel andere Termine, deshalb passen ihre Dateien nicht zusammen. Sagen Sie es den Betreibern.',
   'column-missing':

@@ -36,7 +36,7 @@ export const ENROLMENT = {
   title: 'Who has enrolled',
   counted: (enrolled: number, eligible: number): string => `${enrolled} of ${eligible} voters have enrolled.`,
   asOf: (desks: string, time: string): string =>
-    desks === '' ? `Brought at ${time}.` : `From the desks of ${desks}, brought at ${time}.`,
+    desks === '' ? `Files as of ${time}.` : `From the desks of ${desks}, as of ${time}.`,
   until: (time: string): string => `Voters can log in until ${time}.`,
   over: (time: string): string => `Voters could log in until ${time}.`,
   saveMissing: 'Save the list of those who are missing',
@@ -51,8 +51,12 @@ export const ENROLMENT = {
   fileHint: 'It says who has enrolled, so handle it like the list of voters.',
   bring: 'Bring this file',
   noFile: 'Choose a file.',
-  bringAgain:
-    'Enrolment is over, but these files are older. Bring new ones from all desks, so that nobody is missing who enrolled at the end.',
+  bringAgain: (minutes: number): string =>
+    'Enrolment is over, but these files are older than the last possible entry. ' +
+    `Bring new ones from all desks, made more than ${minutes} minutes after the end.`,
+  undated: (names: string): string =>
+    `The files of these registrars do not say when they were made: ${names}. They count. ` +
+    'Get each file from its own registrar, and ask whether it is the last one.',
   nobody: 'Nobody has enrolled, so there is no list to sign.',
   few: 'You can sign when the files of more than half of the enrolment desks agree.',
   awaited: (names: string): string => `A current file is missing from: ${names}.`,

@@ -35,8 +35,8 @@ export const ENROLMENT: Texts['enrolment'] = {
   counted: (enrolled, eligible) => `Se han inscrito ${enrolled} de ${eligible} votantes.`,
   asOf: (desks, time) =>
     desks === ''
-      ? `Archivos incorporados: ${time}.`
-      : `Según los servicios de ${desks}. Archivos incorporados: ${time}.`,
+      ? `Fecha de los archivos: ${time}.`
+      : `Según los servicios de ${desks}. Fecha de los archivos: ${time}.`,
   until: (time) => `La inscripción termina: ${time}.`,
   over: (time) => `La inscripción terminó: ${time}.`,
   saveMissing: 'Guardar la lista de quienes faltan',
@@ -51,8 +51,12 @@ export const ENROLMENT: Texts['enrolment'] = {
   fileHint: 'Dice quién se ha inscrito: trátelo como la lista de votantes.',
   bring: 'Incorporar este archivo',
   noFile: 'Elija un archivo.',
-  bringAgain:
-    'La inscripción ha terminado, pero estos archivos son anteriores. Incorpore archivos nuevos de todos los servicios, para que no falte nadie que se inscribió al final.',
+  bringAgain: (minutes) =>
+    'La inscripción ha terminado, pero en estos archivos pueden faltar las últimas inscripciones. ' +
+    `Incorpore archivos nuevos de todos los servicios, creados más de ${minutes} minutos después del final.`,
+  undated: (names) =>
+    `Los archivos de estos responsables no indican cuándo se crearon: ${names}. Se tienen en cuenta. ` +
+    'Pida cada archivo directamente a su responsable y pregunte si es el último.',
   nobody: 'Nadie se ha inscrito, así que no hay ninguna lista que firmar.',
   few: 'Podrá firmar cuando coincidan los archivos de más de la mitad de los servicios de inscripción.',
   awaited: (names) => `Falta un archivo actual de: ${names}.`,

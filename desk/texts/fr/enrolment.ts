@@ -34,8 +34,8 @@ export const ENROLMENT: Texts['enrolment'] = {
   counted: (enrolled, eligible) => `${enrolled} électeurs sur ${eligible} se sont inscrits.`,
   asOf: (desks, time) =>
     desks === ''
-      ? `Fichiers apportés : ${time}.`
-      : `D’après les services de ${desks}. Fichiers apportés : ${time}.`,
+      ? `Date des fichiers : ${time}.`
+      : `D’après les services de ${desks}. Date des fichiers : ${time}.`,
   until: (time) => `Fin de l’inscription : ${time}.`,
   over: (time) => `L’inscription est terminée depuis : ${time}.`,
   saveMissing: 'Enregistrer la liste de ceux qui manquent',
@@ -50,8 +50,12 @@ export const ENROLMENT: Texts['enrolment'] = {
   fileHint: 'Il dit qui s’est inscrit : traitez-le comme la liste des électeurs.',
   bring: 'Apporter ce fichier',
   noFile: 'Choisissez un fichier.',
-  bringAgain:
-    'L’inscription est terminée, mais ces fichiers sont plus anciens. Apportez-en de nouveaux de tous les services, pour que personne ne manque parmi les derniers inscrits.',
+  bringAgain: (minutes) =>
+    'L’inscription est terminée, mais les derniers inscrits peuvent manquer dans ces fichiers. ' +
+    `Apportez-en de nouveaux de tous les services, créés plus de ${minutes} minutes après la fin.`,
+  undated: (names) =>
+    `Les fichiers de ces responsables n’indiquent pas leur date de création : ${names}. Ils comptent. ` +
+    'Demandez chaque fichier directement à son responsable, et vérifiez que c’est le dernier.',
   nobody: 'Personne ne s’est inscrit : il n’y a pas de liste à signer.',
   few: 'Vous pourrez signer quand les fichiers de plus de la moitié des services d’inscription concorderont.',
   awaited: (names) => `Il manque un fichier à jour de : ${names}.`,

@@ -32,7 +32,7 @@ export const ENROLMENT: Texts['enrolment'] = {
   title: '登録した人',
   counted: (enrolled, eligible) => `有権者${eligible}人のうち${enrolled}人が登録しました。`,
   asOf: (desks, time) =>
-    desks === '' ? `取り込んだ時刻：${time}。` : `${desks}の登録窓口による。取り込んだ時刻：${time}。`,
+    desks === '' ? `ファイルの時点：${time}。` : `${desks}の登録窓口による。ファイルの時点：${time}。`,
   until: (time) => `登録の期限：${time}。`,
   over: (time) => `登録は終了しました：${time}。`,
   saveMissing: 'まだ登録していない人の一覧を保存する',
@@ -47,8 +47,12 @@ export const ENROLMENT: Texts['enrolment'] = {
   fileHint: '誰が登録したかが書かれています。有権者の名簿と同じように扱ってください。',
   bring: 'このファイルを取り込む',
   noFile: 'ファイルを選んでください。',
-  bringAgain:
-    '登録は終了しましたが、これらのファイルはそれより前のものです。最後に登録した人が抜けないように、すべての窓口の新しいファイルを取り込んでください。',
+  bringAgain: (minutes) =>
+    '登録は終了しましたが、これらのファイルには最後の登録が入っていないおそれがあります。' +
+    `終了から${minutes}分を過ぎてから作ったファイルを、すべての窓口から取り込んでください。`,
+  undated: (names) =>
+    `次の名簿担当のファイルには、作成時刻がありません：${names}。ファイルは有効です。` +
+    'それぞれの名簿担当から直接受け取り、最後のファイルかどうかを確かめてください。',
   nobody: '誰も登録していないため、署名する名簿はありません。',
   few: '過半数の登録窓口のファイルが一致すると、署名できます。',
   awaited: (names) => `最新のファイルがない名簿担当：${names}。`,

@@ -37,6 +37,7 @@ export async function askDesks(state: State): Promise<void> {
   const own = chooseDesk(
     answers.filter(({ notice }) => notice === undefined || notice.election === election.uuid),
     keyOf(state)?.desk,
+    { contested: keyOf(state)?.contested, lot: crypto.getRandomValues(new Uint32Array(1))[0]! },
   )
   if (own !== undefined) state.desks = own
   // A desk that does not answer could be the one of this election.
@@ -50,20 +51,32 @@ export async function askDesks(state: State): Promise<void> {
   news(state)
 }
 
+interface Turn {
+  readonly contested?: Key['contested']
+  /** A random whole number. */
+  readonly lot?: number
+}
+
 /**
- * Chooses where the voter logs in, so that one desk cannot keep the voter out: at an open desk, and each time at the
- * next one. The entry goes to all these desks of the site, also to those without a notice, and to no address that only
- * a desk names.
+ * Chooses where the voter logs in, so that one desk can neither keep the voter out nor draw all voters: first at a
+ * random open desk, and then each time at the next one. A desk loses that turn if it has refused what most desks
+ * stored. The entry goes to all these desks of the site, also to those without a notice, and to no address that only a
+ * desk names.
  */
 export function chooseDesk(
   desks: readonly { readonly address: string; readonly notice: DeskNotice | undefined }[],
   last: string | undefined,
+  { contested, lot = 0 }: Turn = {},
 ): Extract<Desks, { kind: 'there' }> | undefined {
   // The turn follows the site's list, so that a desk cannot set it back by hiding its notice.
   const from = desks.findIndex(({ address }) => address === last) + 1
   const inTurn = [...desks.slice(from), ...desks.slice(0, from)]
   const there = inTurn.flatMap(({ address, notice }) => (notice === undefined ? [] : [{ address, notice }]))
-  const next = there.find(({ notice }) => isOpen(notice)) ?? there[0]
+  const open = there.filter(({ notice }) => isOpen(notice))
+  const refusing = contested !== undefined && contested.desk === last ? contested.hosts : []
+  const hasRefused = (address: string): boolean => refusing.some((host) => host === new URL(address).host)
+  const other = open.find(({ address }) => address !== last && !hasRefused(address))
+  const next = (from === 0 ? open[lot % open.length] : other) ?? open[0] ?? there[0]
   return next && { kind: 'there', ...next, all: desks.map(({ address }) => address) }
 }
 

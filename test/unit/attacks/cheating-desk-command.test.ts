@@ -1,7 +1,9 @@
 /** A voter enrols with the command, and logs in at a cheating desk. */
 import { strict as assert } from 'node:assert'
 import { logInResultIn, OTHER_NONCE } from '../../../cli/credentials/way-back.ts'
+import { parseNotice, parseReceipt } from '../../../client/enrolment/answers.ts'
 import { doubtsIn, type HandedIn } from '../../../client/index.ts'
+import { aNotice, aReceipt } from '../../support/answering-desk.ts'
 
 describe('the command, after a log-in at a cheating desk', () => {
   it('takes no reference and no token that was made for another nonce', () => {
@@ -16,6 +18,16 @@ describe('the command, after a log-in at a cheating desk', () => {
       '#log-in=x',
     ])
       assert.deepEqual(logInResultIn(hash, 'aa'), { refused: OTHER_NONCE }, hash)
+  })
+
+  it('takes no time from a desk that it cannot write or store', () => {
+    const place = { network: 'ab'.repeat(32), election: 'x' }
+    // JSON.parse reads 1e999 as infinity, and JSON.stringify writes that as null.
+    for (const time of [-1e300, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]) {
+      assert.equal(parseNotice(aNotice(place, { opensAt: time })), undefined)
+      assert.equal(parseNotice(aNotice(place, { closesAt: time })), undefined)
+      assert.equal(parseReceipt(aReceipt(place, { tickets: [] }, { time })), undefined)
+    }
   })
 
   it('does not count a second address that the desk gave for itself as another desk', () => {

@@ -8,6 +8,7 @@ import { toHex, unwrap, utf8 } from '../../../base/index.ts'
 import { sign } from '../../../crypto/index.ts'
 import { JsonFile } from '../../../desk/folder/json-file.ts'
 import type { EvidenceHead } from '../../../enrolment/evidence.ts'
+import { LATE_ENTRY_MS } from '../../../enrolment/limits.ts'
 import { type Merged, mergeEvidence } from '../../../enrolment/merge.ts'
 import type { Terms } from '../../../enrolment/terms.ts'
 import { readVoterList } from '../../../office/index.ts'
@@ -22,7 +23,10 @@ import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
 const LIST = 'Name;Email\nAda;ada@x.example\nBen;ben@x.example\nCy;cy@x.example\n'
 const DAY_MS = 86_400_000
 
-type Changes = Partial<Omit<EvidenceHead, 'terms'>> & { readonly terms?: Partial<Terms> }
+type Changes = Partial<Omit<EvidenceHead, 'terms' | 'exportedAt'>> & {
+  readonly terms?: Partial<Terms>
+  readonly exportedAt?: number | undefined
+}
 
 /** Makes a file into that of a registrar's desk, in an election with three desks. */
 function fileOf(number: number, file: Uint8Array, changes: Changes = {}): Buffer {
@@ -131,6 +135,55 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       assert.match(await bring(fileOf(3, honest)), /these files are older/)
       assert.equal(await signs({ complete: 'yes' }), false)
       await bring(fileOf(1, honest))
+      assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
+    }))
+
+  it('asks about the third file although two agree, because an entry in it alone would count', () =>
+    withClerk(async ({ evidence, bring, signs }) => {
+      const honest = await evidence(['ada'])
+      for (const number of [1, 3]) await bring(fileOf(number, honest))
+      assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
+    }))
+
+  it('keeps the newer file of a desk against an older one, and against one without a time', () =>
+    withClerk(async ({ evidence, bring }) => {
+      const [final, interim] = [await evidence(['ada', 'ben']), await evidence(['ada'])]
+      await bring(fileOf(2, final))
+      for (const exportedAt of [Date.now() - DAY_MS / 2, undefined])
+        assert.match(await bring(fileOf(2, interim, { exportedAt })), /newer file.*2 of 3 voters/s)
+      assert.doesNotMatch(await bring(fileOf(2, final)), /did not work/)
+    }))
+
+  it('awaits a desk whose file was exported while late entries could come, whatever its settings', () =>
+    withClerk(async ({ evidence, bring, signs }) => {
+      const closesAt = Date.now() - DAY_MS
+      const honest = await evidence(['ada'], closesAt)
+      const exportedAt = closesAt + LATE_ENTRY_MS
+      for (const number of [1, 3]) await bring(fileOf(number, honest))
+      for (const terms of [{}, { opensAt: 1 }]) {
+        const page = await bring(fileOf(2, honest, { exportedAt, terms }))
+        assert.match(page, /missing from: registrar 2/)
+        assert.equal(await signs(), false)
+      }
+      await bring(fileOf(2, honest, { exportedAt: exportedAt + 1 }))
+      assert.equal(await signs(), true)
+    }))
+
+  it('does not sign while late entries can come, whatever time the files state', () =>
+    withClerk(async ({ evidence, bring, signs }) => {
+      const honest = await evidence(['ada'], Date.now() - 1)
+      for (const number of [1, 2, 3]) await bring(fileOf(number, honest, { exportedAt: 9e15 }))
+      assert.equal(await signs({ complete: 'yes' }), false)
+    }))
+
+  it('counts the file of an earlier release, and says that it has no time', () =>
+    withClerk(async ({ evidence, bring, signs }) => {
+      const honest = await evidence(['ada'])
+      for (const number of [1, 3]) await bring(fileOf(number, honest))
+      assert.match(
+        await bring(fileOf(2, honest, { exportedAt: undefined })),
+        /when they were made: registrar 2/,
+      )
       assert.equal(await signs(), true)
     }))
 
@@ -153,7 +206,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
       await bring(own)
       await bring(fileOf(2, honest))
       assert.match(await bring(Buffer.from(own.toString().replace('"third"', '"other"'))), /damaged/)
-      assert.equal(await signs(), true)
+      assert.equal(await signs({ complete: 'yes' }), true)
     }))
 
   for (const [audiences, isSigned] of [

@@ -29,7 +29,11 @@ interface Town extends DeskPlace {
   readonly chain: TestChain
   readonly path: (name: string) => string
   /** Enrols with the credential `mine.txt`, at this desk. */
-  readonly enrol: (desk: string, browser?: Browser, terminal?: Terminal) => Promise<CommandRun>
+  readonly enrol: (
+    desk: string | readonly string[],
+    browser?: Browser,
+    terminal?: Terminal,
+  ) => Promise<CommandRun>
   readonly check: () => Promise<CommandRun>
 }
 
@@ -64,7 +68,15 @@ async function inTown(
       election: uuid,
       path,
       enrol: (desk, browser = logIn, terminal = undefined) => {
-        const given = ['--election', uuid, '--log-in', desk, '--out', path('mine.txt'), ...network]
+        const given = [
+          '--election',
+          uuid,
+          '--log-in',
+          ...[desk].flat(),
+          '--out',
+          path('mine.txt'),
+          ...network,
+        ]
         return runWithBrowser(['credentials', 'enrol', ...given], browser, terminal)
       },
       check: () => runCommand(['credentials', 'check', uuid, '--credential', path('mine.txt'), ...network]),
@@ -314,6 +326,49 @@ describe('psephos credentials enrol --log-in', () => {
         assert.match(run.stderr, message)
         assert(!existsSync(town.path('mine.txt')))
       }
+    }))
+
+  it('goes on to the next desk if a notice has a time that no calendar has', () =>
+    inTown([], async (town) => {
+      const notice = JSON.stringify(aNotice(town, { closesAt: 7 })).replace(
+        '"closesAt":7',
+        '"closesAt":-1e300',
+      )
+      const entries: Entry[] = []
+      const run = await withDesk(
+        () => [200, notice],
+        (first) => withDesk(aDesk(town, entries), (second) => town.enrol([first, second])),
+      )
+      assert.equal(entries.length, 1, run.stderr)
+    }))
+
+  it('takes the next desk after a run in which the log-in never ended', () =>
+    inTown([], async (town) => {
+      const doors: string[] = []
+      const stopping: Browser = async (door, stop) => {
+        doors.push(door.split('/log-in?')[0]!)
+        stop()
+      }
+      await withDesk(aDesk(town, []), (first) =>
+        withDesk(aDesk(town, []), async (second) => {
+          for (const _ of [1, 2]) await town.enrol([first, second], stopping)
+          assert.deepEqual(doors, [first, second])
+        }),
+      )
+    }))
+
+  it('does not hand in at each of a flood of addresses that a desk names', () =>
+    inTown([], async (town) => {
+      const entries: Entry[] = []
+      const good = aDesk(town, entries)
+      await withDesk(
+        (_, entry) => good('/desk/entries', entry),
+        (other) => {
+          const desks = Array.from({ length: 200 }, (_, i) => `${other}/${i}`)
+          return withDesk(aDesk(town, [], { desks }), town.enrol)
+        },
+      )
+      assert.ok(entries.length > 0 && entries.length < 200, `${entries.length} entries`)
     }))
 
   it('needs a log-in or a name, and not both', async () => {

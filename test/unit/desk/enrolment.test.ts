@@ -116,7 +116,7 @@ describe('an election whose voters log in, at the desk', () => {
       const missing = await browser.open(`missing?election=${election}`)
       assert.match(missing.text, /Ben.*Cy/s)
       assert.doesNotMatch(missing.text, /Ada/)
-      const over = await bring(['ada', 'ben'], Date.now() - 60_000)
+      const over = await bring(['ada', 'ben'], Date.now() - 3_600_000)
       assert.match(over.text, /2 of 3 voters have enrolled.*Sign and publish/s)
       const wrong = await browser.send('enrolment', {
         election,
@@ -157,7 +157,13 @@ describe('an election whose voters log in, at the desk', () => {
         extend(chain, [], first!.opensAt)
         assert.equal(recordOf(chain, first!.uuid).phase, 'abandoned')
         const place = { network: toHex(chain.networkId), election }
-        const evidence = await someEvidence(place, ['ada', 'ben'], Date.now() - 60_000, 'registrar 1', json)
+        const evidence = await someEvidence(
+          place,
+          ['ada', 'ben'],
+          Date.now() - 3_600_000,
+          'registrar 1',
+          json,
+        )
         const brought = await browser.send('enrolment', { election, does: 'bring', evidence })
         assert.match(brought.text, /2 of 3 voters have enrolled.*Sign and publish/s)
         const done = await browser.send('enrolment', {
@@ -178,7 +184,7 @@ describe('an election whose voters log in, at the desk', () => {
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
       await bringVoters(browser, election)
       const place = { network: toHex(chain.networkId), election }
-      const closesAt = Date.now() - 60_000
+      const closesAt = Date.now() - 3_600_000
       const other = await someEvidence({ ...place, election: 'aaaaaaaaaaaaaa' }, ['ada'], closesAt)
       const good = Buffer.from(await someEvidence(place, ['ada'], closesAt)).toString()
       const altered = Buffer.from(good.replace('The bridge', 'The canal'))

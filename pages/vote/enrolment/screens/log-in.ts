@@ -15,12 +15,13 @@ export function logInScreen(state: State, arrival: Arrival): Screen {
       body: [element('p', { class: 'waiting lead' }, texts.entryUnderWay)],
     }
   const { code, message, token } = arrival
+  // A desk can send any code, such as that of a later release, or `constructor`.
+  const isKnown = Object.hasOwn(texts.refusals, code)
   const contact = keyOf(state)?.contact
   return {
     title: code === 'unconfirmed' ? texts.unfinished : texts.refused,
     body: [
-      // A desk of a later release may know further reasons.
-      element('p', { class: 'lead' }, texts.refusals[code] ?? texts.refusals.malformed),
+      element('p', { class: 'lead' }, texts.refusals[isKnown ? code : 'malformed']),
       contact !== undefined && element('p', {}, texts.contact, ': ', foreign(contact)),
       element(
         'div',

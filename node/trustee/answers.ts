@@ -21,6 +21,7 @@ import { type Act, type Actor, type ActRefusal, OTHER_SEED } from './acts.ts'
 import type { TrusteeBoard } from './board.ts'
 import type { Duty } from './duty.ts'
 import type { DecryptionGate } from './gate.ts'
+import { Lanes } from './lanes.ts'
 import { attemptSecrets } from './secrets.ts'
 import { draftHash, stepView } from './views.ts'
 
@@ -41,6 +42,8 @@ export class Answers {
   readonly #ended = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
   /** The finished ceremonies in which this trustee's parts follow from its seed. */
   readonly #own = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
+  /** One lane for each file, so that no other change comes between reading a record and writing it. */
+  readonly #files = new Lanes()
 
   constructor(actor: Actor, dependencies: Dependencies) {
     this.#actor = actor
@@ -111,16 +114,18 @@ export class Answers {
     const of = { network: toHex(networkId), election: uuid, trustee: toHex(this.#publicKey) }
     const [file, draft] = [recordNumber(seed, uuid), toHex(draftHash(networkId, record))]
     try {
-      const known = (await decryptions.answers(file, of)) ?? { ...of, draft, attempt: 0, steps: {} }
-      if (known.draft !== draft)
-        return refuse(
-          'refused',
-          `it knows this election with the draft ${known.draft}, and is shown ${draft}`,
-        )
-      const next = await change(known)
-      if (!next.ok) return next
-      await decryptions.recordAnswers(file, next.value)
-      return ok(undefined)
+      return await this.#files.run(String(file), async () => {
+        const known = (await decryptions.answers(file, of)) ?? { ...of, draft, attempt: 0, steps: {} }
+        if (known.draft !== draft)
+          return refuse(
+            'refused',
+            `it knows this election with the draft ${known.draft}, and is shown ${draft}`,
+          )
+        const next = await change(known)
+        if (!next.ok) return next
+        await decryptions.recordAnswers(file, next.value)
+        return ok(undefined)
+      })
     } catch (error) {
       return refuse('later', `cannot use the record of ceremonies: ${reasonOf(error)}`)
     }

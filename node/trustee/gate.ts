@@ -19,10 +19,16 @@ import { sha256 } from '../../crypto/index.ts'
 import { decodeTally, payloadHash, tallyJson } from '../../election/index.ts'
 import type { ElectionRecord, MixedRows } from '../../ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
-import type { Decryption, Decryptions, WaitingDecryption } from '../home/trustee-decryptions.ts'
+import type {
+  Decryption,
+  Decryptions,
+  TicketDecryption,
+  WaitingDecryption,
+} from '../home/trustee-decryptions.ts'
 import { TRUSTEE_RETRY_MS } from '../limits.ts'
 import type { Logger } from '../log.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
+import { Lanes } from './lanes.ts'
 import { TallyChecks } from './tally-checks.ts'
 
 interface Options {
@@ -45,7 +51,11 @@ export class DecryptionGate {
   readonly #dependencies: Dependencies
   readonly #checks: TallyChecks
   readonly #told = new Map<string, string>()
-  #waiting: WaitingDecryption[] = []
+  /** What waits for the operator, by administrator: as found in its present pass, and in its last whole one. */
+  readonly #found = new Map<string, WaitingDecryption[]>()
+  readonly #waiting = new Map<string, readonly WaitingDecryption[]>()
+  /** One lane for each file, so that no other change comes between reading a record and writing it. */
+  readonly #files = new Lanes()
   #shown: string | undefined
   #isStopped = false
   /** Fires when an election may have closed by this machine's clock. */
@@ -63,25 +73,47 @@ export class DecryptionGate {
     await this.#checks.stop()
   }
 
-  begin(): void {
-    this.#waiting = []
+  /** Begins a pass over the duties in this administrator's elections. */
+  begin(administrator: string): void {
+    this.#found.set(administrator, [])
   }
 
-  /** Ends a pass over the duties in these elections, and forgets all other elections. */
-  async end(uuids: ReadonlySet<string>): Promise<void> {
+  async end(administrator: string): Promise<void> {
+    this.#waiting.set(administrator, this.#found.get(administrator) ?? [])
+    this.#found.delete(administrator)
+    await this.#files.run('waiting', () => this.#show())
+  }
+
+  /** Forgets all other elections and administrators. */
+  async keep(uuids: ReadonlySet<string>, administrators: ReadonlySet<string>): Promise<void> {
     this.#checks.keep(uuids)
     for (const uuid of this.#told.keys()) if (uuid !== '' && !uuids.has(uuid)) this.#told.delete(uuid)
-    const waiting = JSON.stringify(this.#waiting)
-    if (waiting === this.#shown) return
+    for (const one of this.#waiting.keys()) if (!administrators.has(one)) this.#waiting.delete(one)
+    await this.#files.run('waiting', () => this.#show())
+  }
+
+  async #show(): Promise<void> {
+    const waiting = [...this.#waiting.values()].flat()
+    const text = JSON.stringify(waiting)
+    if (text === this.#shown) return
     try {
-      await this.#dependencies.decryptions.showWaiting(this.#waiting)
-      this.#shown = waiting
+      await this.#dependencies.decryptions.showWaiting(waiting)
+      this.#shown = text
     } catch (error) {
       const reason = reasonOf(error)
       this.#tell('', 'warn', 'trustee: cannot write the list of decryptions that wait for the operator', {
         reason,
       })
     }
+  }
+
+  #wait({ administrator }: ElectionRecord, waiting: WaitingDecryption): void {
+    this.#found.get(toHex(administrator))?.push(waiting)
+  }
+
+  /** Rejects if a ticket was opened in another batch, or if the disk fails. */
+  recordTickets(batch: TicketDecryption): Promise<void> {
+    return this.#files.run('decrypted', () => this.#dependencies.decryptions.recordTickets(batch))
   }
 
   /** The shuffled ballots to decrypt with the tally of this election; empty if none are mixed. The decryption is already recorded. Undefined if it must wait. */
@@ -112,7 +144,7 @@ export class DecryptionGate {
       if (known !== undefined) return this.#isSame(known, decryption) ? mixed : undefined
       if (this.checkedRows(election) === undefined || !(await this.#isAllowed(election, decryption)))
         return undefined
-      await decryptions.record(decryption)
+      await this.#files.run('decrypted', () => decryptions.record(decryption))
       return mixed
     } catch (error) {
       const fields = { reason: reasonOf(error) }
@@ -127,7 +159,8 @@ export class DecryptionGate {
   }
 
   /** Whether this home may open tickets of this exchange. If it was restored after the exchange, its operator must allow it. */
-  async allowsTickets({ election: { draft }, batch, exchange }: OpenBatch): Promise<boolean> {
+  async allowsTickets({ election, batch, exchange }: OpenBatch): Promise<boolean> {
+    const { draft } = election
     const { decryptions } = this.#dependencies
     const { closesAt, uuid } = exchange.record.draft
     const restoredAt = await decryptions.restoredAt()
@@ -140,14 +173,15 @@ export class DecryptionGate {
     if (await decryptions.isAllowed(of, hash)) return true
     const closedAt = new Date(closesAt).toISOString()
     const voters = batch.tickets.length
-    this.#waiting.push({ ...of, hash, voters, name: draft.name, closedAt, reason: 'restored' })
+    this.#wait(election, { ...of, hash, voters, name: draft.name, closedAt, reason: 'restored' })
     const command = `psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
     this.#tell(draft.uuid, 'warn', TICKETS_TEXT, { voters, command })
     return false
   }
 
   /** Whether the operator allows an answer to this view of a ceremony, with secrets that an earlier release made. */
-  async allowsEarlierSecrets({ draft }: ElectionRecord, hash: string): Promise<boolean> {
+  async allowsEarlierSecrets(record: ElectionRecord, hash: string): Promise<boolean> {
+    const { draft } = record
     const { decryptions } = this.#dependencies
     const { networkId, publicKey } = this.#options
     const of = {
@@ -157,7 +191,7 @@ export class DecryptionGate {
       kind: 'ceremony',
     } as const
     if (await decryptions.isAllowed(of, hash)) return true
-    this.#waiting.push({ ...of, hash, voters: 0, name: draft.name, closedAt: '', reason: 'earlier-release' })
+    this.#wait(record, { ...of, hash, voters: 0, name: draft.name, closedAt: '', reason: 'earlier-release' })
     const command = `psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
     this.#tell(draft.uuid, 'warn', CEREMONY_TEXT, { command })
     return false
@@ -189,7 +223,8 @@ export class DecryptionGate {
     return false
   }
 
-  async #isAllowed({ record: { draft } }: ElectionWithCeremony, decryption: Decryption): Promise<boolean> {
+  async #isAllowed({ record }: ElectionWithCeremony, decryption: Decryption): Promise<boolean> {
+    const { draft } = record
     const { decryptions } = this.#dependencies
     const { minVoters } = this.#options
     const { at: _, ...rest } = decryption
@@ -200,7 +235,7 @@ export class DecryptionGate {
     if (await decryptions.isAllowed(decryption, hash)) return true
     const reason = voters < minVoters ? 'few-voters' : 'restored'
     const closedAt = new Date(draft.closesAt).toISOString()
-    this.#waiting.push({ ...rest, name: draft.name, closedAt, reason })
+    this.#wait(record, { ...rest, name: draft.name, closedAt, reason })
     this.#tell(election, 'warn', WAITING_TEXTS[reason], {
       voters,
       ...(reason === 'few-voters' ? { minVoters } : {}),

@@ -1,6 +1,7 @@
 /**
- * The shuffles and decryptions that a trustee publishes in parts. They are made in the background, one after the other, and kept only in memory. After a
- * restart the trustee makes a new one and begins with its first part, which the ledger allows.
+ * The shuffles and decryptions that a trustee publishes in parts. They are made in the background, in the lane of their
+ * administrator, and kept only in memory. After a restart the trustee makes a new one and begins with its first part,
+ * which the ledger allows.
  */
 import { assert, equalBytes, ok, type Result, reasonOf, toBigEndian } from '../../base/index.ts'
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -19,9 +20,15 @@ import { TRUSTEE_RETRY_MS } from '../limits.ts'
 import type { Logger } from '../log.ts'
 import { type Actor, type ActRefusal, decryptionKey } from './acts.ts'
 import type { Duty } from './duty.ts'
+import { Lanes } from './lanes.ts'
 import type { Mixer } from './mixer.ts'
 
 type Part = Unsigned<TransactionOf<'mixingPart'>>
+
+interface Subject {
+  readonly uuid: string
+  readonly administrator: string
+}
 
 interface Work {
   readonly abort: AbortController
@@ -40,7 +47,7 @@ export class Publications {
   readonly #publicKey: Uint8Array
   readonly #dependencies: Dependencies
   readonly #works = new Map<string, Work>()
-  #turn: Promise<void> = Promise.resolve()
+  readonly #lanes = new Lanes()
 
   constructor(publicKey: Uint8Array, dependencies: Dependencies) {
     this.#publicKey = publicKey
@@ -56,13 +63,13 @@ export class Publications {
   }
 
   /** Begins to make a shuffle or decryption. */
-  begin(key: string, uuid: string, job: MixJob, logger: Logger): void {
+  begin(key: string, { uuid, administrator }: Subject, job: MixJob, logger: Logger): void {
     const { mixer, clock, onChange } = this.#dependencies
     const work: Work = { abort: new AbortController() }
     const { signal } = work.abort
     this.#works.set(key, work)
     const ballots = job.rows[0]?.length ?? 0
-    this.#turn = this.#turn.then(async () => {
+    void this.#lanes.run(administrator, async () => {
       if (signal.aborted) return
       const began = clock.monotonic()
       logger.info('trustee: begins its part in the mixnet', { ballots })
@@ -99,7 +106,7 @@ export class Publications {
 
   async stop(): Promise<void> {
     this.keep(new Set())
-    await this.#turn
+    await this.#lanes.ended()
   }
 }
 

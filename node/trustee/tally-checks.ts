@@ -1,11 +1,12 @@
 /** Has the board check tallies in the background, and remembers the newest verdict on each election. */
-import { reasonOf, refuse } from '../../base/index.ts'
+import { reasonOf, refuse, toHex } from '../../base/index.ts'
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import type { MixedRows } from '../../ledger/index.ts'
 import type { Clock } from '../clock.ts'
 import { RECOUNT_PROGRESS_MS, TRUSTEE_RETRY_MS } from '../limits.ts'
 import type { Logger } from '../log.ts'
 import type { TrusteeBoard } from './board.ts'
+import { Lanes } from './lanes.ts'
 import { tallyView } from './views.ts'
 
 interface Dependencies {
@@ -30,8 +31,8 @@ export class TallyChecks {
   readonly #dependencies: Dependencies
   /** By election. */
   readonly #checks = new Map<string, Check>()
-  /** Tallies are checked one after the other, because each may have a hundred thousand ballots. */
-  #turn: Promise<void> = Promise.resolve()
+  /** An administrator's tallies are checked one after the other, because each may have a hundred thousand ballots. */
+  readonly #lanes = new Lanes()
   #isStopped = false
 
   constructor(networkId: Uint8Array, dependencies: Dependencies) {
@@ -42,7 +43,7 @@ export class TallyChecks {
   async stop(): Promise<void> {
     this.#isStopped = true
     this.keep(new Set())
-    await this.#turn
+    await this.#lanes.ended()
   }
 
   /** Forgets the verdicts on all other elections, and stops their checks. */
@@ -68,7 +69,7 @@ export class TallyChecks {
     known?.abort.abort()
     const check = { view, abort: new AbortController() }
     this.#checks.set(uuid, check)
-    this.#turn = this.#turn.then(() => this.#run(election, check))
+    void this.#lanes.run(toHex(election.record.administrator), () => this.#run(election, check))
     return undefined
   }
 

@@ -37,7 +37,6 @@ import {
   trusteePlace,
 } from '../../ledger/index.ts'
 import type { Clock } from '../clock.ts'
-import type { Decryptions } from '../home/trustee-decryptions.ts'
 import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import { type Act, type Actor, type ActRefusal, decryptionKey } from './acts.ts'
 import type { Answers } from './answers.ts'
@@ -48,8 +47,7 @@ import { draftHash, hashOf, stepView } from './views.ts'
 
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
-  readonly decryptions: Decryptions
-  readonly gate: Pick<DecryptionGate, 'allowsTickets'>
+  readonly gate: Pick<DecryptionGate, 'allowsTickets' | 'recordTickets'>
   readonly answers: Pick<Answers, 'admit' | 'note'>
   readonly mixer: Mixer
 }
@@ -162,8 +160,8 @@ export class TicketOpener {
 
   /** Rejects if a ticket was opened in another batch, or if the disk fails. */
   async #record({ election, batch }: OpenBatch): Promise<void> {
-    const { decryptions, clock } = this.#dependencies
-    await decryptions.recordTickets({
+    const { gate, clock } = this.#dependencies
+    await gate.recordTickets({
       network: toHex(this.#actor.networkId),
       election: election.draft.uuid,
       trustee: toHex(this.#publicKey),

@@ -3,6 +3,7 @@
  * a quorum certified (T24). After the closing it shuffles rankings and grades in its turn, and publishes its partial decryption if `gate.ts` allows it (T22).
  * It also opens the tickets of voters who voted on paper (`tickets.ts`). After a restart it repeats everything that is
  * not final yet (T23). It answers each step only once, and under one draft (`answers.ts`).
+ * It works for each administrator in a lane of its own (`lanes.ts`), and goes on reading its duties meanwhile.
  */
 import { AssertionFailure, ok, refuse, toHex } from '../../base/index.ts'
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -18,10 +19,10 @@ import { Answers } from './answers.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
 import { type Duty, dutyOf } from './duty.ts'
 import { DecryptionGate } from './gate.ts'
+import { Lanes } from './lanes.ts'
 import { type Mixer, mixOnThread } from './mixer.ts'
 import { mixingJob, Publications } from './publications.ts'
 import { TicketOpener } from './tickets.ts'
-import { byTurns } from './turns.ts'
 import { hashOf, stepView, tallyView } from './views.ts'
 
 interface Options {
@@ -72,6 +73,12 @@ export class Trustee {
   /** Transactions that are not final yet, by duty. They are submitted again unchanged. */
   readonly #offered = new Map<string, Offered>()
   readonly #refused = new Map<string, number>()
+  readonly #lanes = new Lanes()
+  /** The keys of all tasks and works, as read last. */
+  #present: ReadonlySet<string> = new Set()
+  /** By administrator: the tasks for its next pass, and its passes that are under way. */
+  #due = new Map<string, Task[]>()
+  readonly #passes = new Map<string, Promise<void>>()
   #timer: Timer | undefined
   #turn: Promise<void> = Promise.resolve()
   #isAllowed = true
@@ -106,6 +113,7 @@ export class Trustee {
     this.#tickets.stop()
     await this.#gate.stop()
     await this.#turn
+    await Promise.all(this.#passes.values())
     await this.#publications.stop()
   }
 
@@ -115,46 +123,68 @@ export class Trustee {
     this.look()
   }
 
-  /** Checks the elections again, because something may have been finalised. Calls during a pass lead to only one further pass. */
+  /** Reads the duties again, because something may have been finalised. Calls meanwhile lead to one further reading. */
   look(): void {
     if (this.#isLooking || !this.#isActive()) return
     this.#isLooking = true
     this.#turn = this.#turn
       .then(() => {
         this.#isLooking = false
-        return this.#fulfilAll()
+        return this.#assign()
       })
-      .catch((error: unknown) => {
-        if (this.#isStopped) return
-        this.#isStopped = true
-        this.#timer?.cancel()
-        this.#dependencies.onFailure(error)
-      })
+      .catch((error: unknown) => this.#fail(error))
+  }
+
+  #fail(error: unknown): void {
+    if (this.#isStopped) return
+    this.#isStopped = true
+    this.#timer?.cancel()
+    this.#dependencies.onFailure(error)
   }
 
   #isActive(): boolean {
     return this.#isAllowed && !this.#isStopped
   }
 
-  /** Makes one pass over all duties. Administrators take turns, and each gets a limited number of transactions. */
-  async #fulfilAll(): Promise<void> {
+  /** Reads the duties, forgets those that are gone, and starts the passes. It does not wait for any act. */
+  async #assign(): Promise<void> {
     if (!this.#isActive()) return
     const tasks = await this.#tasks()
-    const since = ({ key }: Task): number => this.#offered.get(key)?.at ?? this.#refused.get(key) ?? -1
-    const oldestFirst = tasks.sort((a, b) => since(a) - since(b))
-    const acts = new Map<string, number>()
-    this.#gate.begin()
-    for (const task of byTurns(oldestFirst, ({ administrator }) => administrator)) {
-      if (!this.#isActive()) return
-      const done = acts.get(task.administrator) ?? 0
-      if (done >= MAX_ACTS_PER_ADMINISTRATOR) this.look()
-      else if (await this.#offer(task)) acts.set(task.administrator, done + 1)
-    }
-    await this.#gate.end(new Set(tasks.map(({ fields }) => fields.election)))
-    const present = new Set(tasks.flatMap(({ key, work = key }) => [key, work]))
-    this.#publications.keep(present)
+    this.#present = new Set(tasks.flatMap(({ key, work = key }) => [key, work]))
+    this.#publications.keep(this.#present)
     for (const known of [this.#offered, this.#refused])
-      for (const key of known.keys()) if (!present.has(key)) known.delete(key)
+      for (const key of known.keys()) if (!this.#present.has(key)) known.delete(key)
+    this.#due = new Map(tasks.map(({ administrator }) => [administrator, []]))
+    for (const task of tasks) this.#due.get(task.administrator)!.push(task)
+    const administrators = new Set(this.#due.keys())
+    for (const one of administrators) if (!this.#passes.has(one)) this.#startPass(one)
+    await this.#gate.keep(new Set(tasks.map(({ fields }) => fields.election)), administrators)
+  }
+
+  #startPass(administrator: string): void {
+    const tasks = this.#due.get(administrator)
+    if (tasks === undefined || !this.#isActive()) return
+    this.#due.delete(administrator)
+    const pass = this.#pass(administrator, tasks)
+      .catch((error: unknown) => this.#fail(error))
+      .then(() => {
+        this.#passes.delete(administrator)
+        this.#startPass(administrator)
+      })
+    this.#passes.set(administrator, pass)
+  }
+
+  /** Makes one pass over the duties in an administrator's elections, with a limited number of transactions. */
+  async #pass(administrator: string, tasks: Task[]): Promise<void> {
+    const since = ({ key }: Task): number => this.#offered.get(key)?.at ?? this.#refused.get(key) ?? -1
+    let acts = 0
+    this.#gate.begin(administrator)
+    for (const task of tasks.sort((a, b) => since(a) - since(b))) {
+      if (!this.#isActive()) return
+      if (acts >= MAX_ACTS_PER_ADMINISTRATOR) this.look()
+      else if (await this.#lanes.run(administrator, () => this.#offer(task))) acts++
+    }
+    await this.#gate.end(administrator)
   }
 
   async #tasks(): Promise<Task[]> {
@@ -207,6 +237,7 @@ export class Trustee {
   /** Submits the transaction for a duty, again and again until the duty is gone. Returns whether it did so now. */
   async #offer({ key, fields, create }: Task): Promise<boolean> {
     const { clock, board } = this.#dependencies
+    if (!this.#isActive() || !this.#present.has(key)) return false
     const known = this.#offered.get(key)
     if (known && (board.isWaiting(known.id) || clock.monotonic() - known.at < TRUSTEE_RETRY_MS)) return false
     const logger = this.#dependencies.logger.child(fields)
@@ -265,7 +296,13 @@ export class Trustee {
     if (!this.#publications.has(work)) {
       const job = await mixingJob(this.#actor, duty, election, rows)
       if (!job.ok) return job
-      this.#publications.begin(work, election.record.draft.uuid, job.value, logger)
+      const { draft, administrator } = election.record
+      this.#publications.begin(
+        work,
+        { uuid: draft.uuid, administrator: toHex(administrator) },
+        job.value,
+        logger,
+      )
     }
     const part = this.#publications.next(work, duty.mixing.before)
     if (part === undefined) return undefined

@@ -3,8 +3,8 @@
  * certified. So peers can delay the trustee but not mislead it. It recounts the tally itself (`recount.ts`, T22).
  *
  * Lists of elections may come from a peer that is behind. So the trustee reads its own elections in every pass, whatever the lists contain, until it is
- * certified that they are over. Of a long list it reads only the end in most passes. Administrators take turns, so the
- * many drafts of one do not hide those of another.
+ * certified that they are over. Of a long list it reads only the end in most passes. Administrators take turns, and
+ * each has its own lanes (`reads.ts`), so the many or large drafts of one do not hide those of another.
  */
 import { assert, equalBytes, RecentMap, toHex } from '../../base/index.ts'
 import {
@@ -28,11 +28,12 @@ import {
 } from '../../node/limits.ts'
 import type { OpenBatch, TrusteeBoard } from '../../node/trustee/board.ts'
 import { byTurns } from '../../node/trustee/turns.ts'
+import { type Read, Reads } from './reads.ts'
 
 interface Dependencies {
   readonly client: Pick<Client, 'elections' | 'election' | 'transaction' | 'submit'>
   /** Only used to schedule reads. */
-  readonly clock: Pick<Clock, 'now'>
+  readonly clock: Pick<Clock, 'now' | 'setTimer'>
   readonly checkTally: TrusteeBoard['checkTally']
   /** Called once when no peer answers any more, with the reason, and once when a peer answers again. */
   readonly onPeers: (areThere: boolean, reason: string) => void
@@ -50,8 +51,10 @@ export function createClientBoard(
   /** The administrators of the listed live elections that were not read yet. */
   const unread = new Map<string, string>()
   const list = listInPasses(client)
-  const takeOwn = inTurn(MAX_OWN_READS)
-  const takeNew = inTurn(MAX_NEW_READS)
+  const [ownReads, newReads] = [new Reads(clock), new Reads(clock)]
+  const [exchangeReads, batchReads] = [new Reads(clock), new Reads(clock)]
+  const takeOwn = inTurn(MAX_OWN_READS, ownReads)
+  const takeNew = inTurn(MAX_NEW_READS, newReads)
   let areThere = true
 
   const tell = (now: boolean, reason: string): void => {
@@ -75,7 +78,8 @@ export function createClientBoard(
     if (!isOurs || isOver(phase)) {
       own.delete(draft.uuid)
       settled.set(draft.uuid, true)
-    } else if ((own.get(draft.uuid)?.height ?? -1) <= read.height) own.set(draft.uuid, read)
+    } else if (!settled.has(draft.uuid) && (own.get(draft.uuid)?.height ?? -1) <= read.height)
+      own.set(draft.uuid, read)
   }
 
   /** Reads the elections that may have changed. Returns false if no peer answers. */
@@ -95,25 +99,37 @@ export function createClientBoard(
         hasExchange.get(draft.uuid) === true,
     )
     const owners = new Map(known.map(({ record }) => [record.draft.uuid, toHex(record.administrator)]))
-    for (const uuid of [...takeOwn(owners), ...takeNew(unread)]) {
-      const read = await client.election(uuid)
-      if (read.ok) keep(read.value)
-      else if (isAlone(read.error)) return false
-    }
-    return await lookForExchanges()
+    const readsOf = (uuids: readonly string[], of: ReadonlyMap<string, string>): Read[] =>
+      uuids.map((uuid) => ({ administrator: of.get(uuid)!, read: () => readElection(uuid) }))
+    return (
+      (await ownReads.run(readsOf(takeOwn(owners), owners))) &&
+      (await newReads.run(readsOf(takeNew(unread), unread))) &&
+      (await lookForExchanges())
+    )
   }
 
+  const readElection = async (uuid: string): Promise<boolean> => {
+    const read = await client.election(uuid)
+    if (read.ok) keep(read.value)
+    return read.ok || !isAlone(read.error)
+  }
+
+  const ownRecords = (): ElectionRecord[] => [...own.values()].map(({ record }) => record)
+
   /** Learns which elections got their roll from an exchange. No exchange can be added once the roll is there. */
-  const lookForExchanges = async (): Promise<boolean> => {
-    for (const { record } of own.values()) {
-      const { uuid } = record.draft
-      if (record.roll === undefined || mayHaveDuty(record.phase) || hasExchange.has(uuid)) continue
-      const first = await client.election(exchangeUuid(uuid, 0))
-      if (!first.ok && isAlone(first.error)) return false
-      hasExchange.set(uuid, first.ok)
-    }
+  const lookForExchanges = (): Promise<boolean> => {
     for (const uuid of hasExchange.keys()) if (!own.has(uuid)) hasExchange.delete(uuid)
-    return true
+    const unknown = ownRecords().filter(
+      ({ roll, phase, draft }) => roll !== undefined && !mayHaveDuty(phase) && !hasExchange.has(draft.uuid),
+    )
+    return exchangeReads.run(
+      readsFor(unknown, async ({ draft: { uuid } }) => {
+        const first = await client.election(exchangeUuid(uuid, 0))
+        if (!first.ok && isAlone(first.error)) return false
+        hasExchange.set(uuid, first.ok)
+        return true
+      }),
+    )
   }
 
   /** Exchanges that have a result, which never changes. */
@@ -144,6 +160,17 @@ export function createClientBoard(
     counting.set(uuidOf(last), isCounting)
     return isCounting
   }
+  /** What was read about the exchanges of the open batches, by their ids. */
+  const ofBatches = new Map<string, Pick<OpenBatch, 'exchange' | 'isCounting'>>()
+  const readBatches = async (election: ElectionRecord): Promise<boolean> => {
+    for (const { batch, uuid } of batchesOf(election)) {
+      if (ofBatches.has(uuid)) continue
+      const exchange = await readExchange(uuid)
+      const isCounting = exchange && (await readCounting(election, batch.exchange))
+      if (exchange !== undefined && isCounting !== undefined) ofBatches.set(uuid, { exchange, isCounting })
+    }
+    return true
+  }
 
   return {
     elections: async () => {
@@ -151,17 +178,17 @@ export function createClientBoard(
       if (await look()) tell(true, '')
       return [...own.values()].filter(({ record }) => mayHaveDuty(record.phase))
     },
-    resting: () => [...own.values()].map(({ record }) => record).filter(({ phase }) => phase !== 'draft'),
+    resting: () => ownRecords().filter(({ phase }) => phase !== 'draft'),
     batches: async () => {
-      const found: OpenBatch[] = []
-      for (const { record: election } of own.values())
-        for (const batch of election.tickets?.open ?? []) {
-          const exchange = await readExchange(exchangeUuid(election.draft.uuid, batch.exchange))
-          const isCounting = exchange && (await readCounting(election, batch.exchange))
-          if (exchange !== undefined && isCounting !== undefined)
-            found.push({ election, batch, exchange, isCounting })
-        }
-      return found
+      const elections = ownRecords().filter((election) => batchesOf(election).length > 0)
+      await batchReads.run(readsFor(elections, readBatches))
+      const open = ownRecords().flatMap(batchesOf)
+      const needed = new Set(open.map(({ uuid }) => uuid))
+      for (const uuid of ofBatches.keys()) if (!needed.has(uuid)) ofBatches.delete(uuid)
+      return open.flatMap(({ election, batch, uuid }) => {
+        const read = ofBatches.get(uuid)
+        return read === undefined ? [] : [{ election, batch, ...read }]
+      })
     },
     checkTally,
     transaction: async (id) => {
@@ -189,6 +216,23 @@ export function createClientBoard(
   }
 }
 
+function readsFor(
+  elections: readonly ElectionRecord[],
+  read: (election: ElectionRecord) => Promise<boolean>,
+): Read[] {
+  return elections.map((one) => ({ administrator: toHex(one.administrator), read: () => read(one) }))
+}
+
+/** The open batches of an election, each with the id of its exchange. */
+function batchesOf(election: ElectionRecord): (Pick<OpenBatch, 'election' | 'batch'> & { uuid: string })[] {
+  const { draft, tickets } = election
+  return (tickets?.open ?? []).map((batch) => ({
+    election,
+    batch,
+    uuid: exchangeUuid(draft.uuid, batch.exchange),
+  }))
+}
+
 function isOver(phase: string): boolean {
   return phase === 'tallied' || phase === 'abandoned'
 }
@@ -211,14 +255,17 @@ function listInPasses(client: Pick<Client, 'elections'>): () => ReturnType<Clien
 }
 
 /** Returns at most `most` elections for each call. Their administrators take turns, and so do the elections of each. */
-function inTurn(most: number): (administrators: ReadonlyMap<string, string>) => readonly string[] {
+function inTurn(
+  most: number,
+  reads: Reads,
+): (administrators: ReadonlyMap<string, string>) => readonly string[] {
   const takenAt = new Map<string, number>()
   let call = 0
   return (administrators) => {
     for (const uuid of takenAt.keys()) if (!administrators.has(uuid)) takenAt.delete(uuid)
-    const longestWaiting = [...administrators.keys()].sort(
-      (a, b) => (takenAt.get(a) ?? 0) - (takenAt.get(b) ?? 0),
-    )
+    const longestWaiting = [...administrators.keys()]
+      .filter((uuid) => !reads.isBusy(administrators.get(uuid)!))
+      .sort((a, b) => (takenAt.get(a) ?? 0) - (takenAt.get(b) ?? 0))
     const taken = byTurns(longestWaiting, (uuid) => administrators.get(uuid)!).slice(0, most)
     call++
     for (const uuid of taken) takenAt.set(uuid, call)

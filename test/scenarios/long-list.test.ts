@@ -79,7 +79,7 @@ async function aClient(
 function aBoard(chain: TestChain, client: Client): ReturnType<typeof createClientBoard> {
   return createClientBoard(keyOf('validator 1'), {
     client,
-    clock: { now: () => chain.state.head.time },
+    clock: { now: () => chain.state.head.time, setTimer: () => ({ cancel: () => {} }) },
     checkTally: () => assert.fail('no tally is checked here'),
     onPeers: (_, reason) => assert.fail(reason),
   })

@@ -15,7 +15,7 @@ async function begun(mixer: Mixer): Promise<{ readonly made: Publications; reado
   const clock = createManualClock(0)
   let changes = 0
   const made = new Publications(keyOf('trustee'), { mixer, clock, onChange: () => changes++ })
-  made.begin('a', 'uuid', JOB, SILENT)
+  made.begin('a', { uuid: 'uuid', administrator: '' }, JOB, SILENT)
   await clock.settle()
   return { made, changes: () => changes }
 }

@@ -337,6 +337,10 @@ export const HEALTH_INTERVAL_MS = 1000
 export const TRUSTEE_RETRY_MS = 5000
 /** Maximum number of transactions that a trustee submits for one administrator before it looks for new duties. */
 export const MAX_ACTS_PER_ADMINISTRATOR = 32
+/** Administrators for which a trustee does one kind of work side by side. Each recount or shuffle needs threads. */
+export const MAX_TRUSTEE_LANES = 4
+/** How long a trustee without a validator waits for one kind of reads before it goes on with what it knows. */
+export const TRUSTEE_READ_WAIT_MS = 500
 /** How many passes a trustee without a validator reads only the end of a long list of elections: about ten minutes. */
 export const WHOLE_LIST_PASSES = 600
 /** Elections with this trustee's key that a trustee without a validator reads in one pass: about a second of requests. The next pass reads further ones. */

@@ -3,9 +3,7 @@
  * lanes run side by side, so no piece waits for the end of another administrator's, however long that takes. Only if
  * too many lanes have work do they take turns, one piece each.
  */
-
-/** Administrators for which a trustee does one kind of work side by side. Each recount or shuffle needs threads. */
-export const MAX_TRUSTEE_LANES = 4
+import { MAX_TRUSTEE_LANES } from '../limits.ts'
 
 export class Lanes {
   /** The end of the last piece in each lane that has work. */

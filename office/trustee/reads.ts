@@ -1,9 +1,7 @@
 /** Reads in the administrators' lanes. Slow reads go on in the background, and a later pass uses what they find. */
 import type { Clock } from '../../node/clock.ts'
+import { TRUSTEE_READ_WAIT_MS } from '../../node/limits.ts'
 import { Lanes } from '../../node/trustee/lanes.ts'
-
-/** How long a trustee without a validator waits for one kind of reads before it goes on with what it knows. */
-export const TRUSTEE_READ_WAIT_MS = 500
 
 export interface Read {
   readonly administrator: string

@@ -6,11 +6,11 @@ import { createUuid } from '../../../election/index.ts'
 import type { ElectionDraft } from '../../../ledger/index.ts'
 import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../node/index.ts'
-import { Lanes, MAX_TRUSTEE_LANES } from '../../../node/trustee/lanes.ts'
+import { MAX_TRUSTEE_LANES, TRUSTEE_READ_WAIT_MS } from '../../../node/limits.ts'
+import { Lanes } from '../../../node/trustee/lanes.ts'
 import { Publications } from '../../../node/trustee/publications.ts'
 import { TallyChecks } from '../../../node/trustee/tally-checks.ts'
 import { createClientBoard } from '../../../office/trustee/client-board.ts'
-import { TRUSTEE_READ_WAIT_MS } from '../../../office/trustee/reads.ts'
 import {
   aDraft,
   aGenesis,

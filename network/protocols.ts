@@ -32,7 +32,6 @@ export interface TopicLimits {
 }
 
 const MIB = 1024 * 1024
-const GIB = 1024 * MIB
 
 /** Limits for an answer of one chunk. The defaults are for a short answer that is read from memory. */
 function one(requestBytes: number, chunkBytes: number, more: Partial<ProtocolLimits> = {}): ProtocolLimits {
@@ -82,10 +81,11 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   ballot: one(questions.BALLOT_REQUEST.maxBytes, questions.MAX_SMALL_ANSWER_BYTES),
   // Heights are read from an index on disk, a limited number at a time.
   acts: one(questions.PAGE_REQUEST.maxBytes, questions.HEIGHTS.maxBytes, { streams: 16, streamsPerPeer: 4 }),
-  // Enough for a million voters with ballots of a few kilobytes who all vote twice, in chunks of 16 KiB or more.
+  // Voters can make an archive grow, so a fixed limit would let them stop a recount. The client limits its size
+  // and its time by the certified record (client/archive/pace.ts).
   archive: one(questions.UUID.maxBytes, questions.ANSWER.maxBytes, {
-    chunks: MIB,
-    answerBytes: 16 * GIB,
+    chunks: Number.MAX_SAFE_INTEGER,
+    answerBytes: Number.MAX_SAFE_INTEGER,
     idleMs: 60_000,
     streams: 32,
     streamsPerPeer: 2,

@@ -1,7 +1,7 @@
 /**
  * Counts the ballots of a board while its archive arrives. Each ballot is verified, must have a credential on the accepted roll, and replaces earlier ballots
  * of the same credential. Rankings and grades are not added up: their ciphertexts must be those of exactly the ballots that count, and each shuffle must follow
- * from the one before. Memory grows with the number of voters (some 200 bytes each, and 200 for each ranking), not with the number of ballots.
+ * from the one before. Memory grows with the number of voters (some 200 bytes each, and 200 for each ranking), and with the ballots that were replaced.
  *
  * There are two kinds of errors. If the board's events do not follow from each other, the peer invented them, and this class throws. If an invalid ballot or
  * shuffle is on a board that ends in the certified head, then a quorum finalised it, and `fault` reports this.

@@ -37,6 +37,11 @@ export interface TrusteeBoard {
    * `isExecuted`.
    */
   resting?(): readonly ElectionRecord[]
+  /**
+   * The elections that are being decrypted, if `elections` can leave them out for a while. The trustee keeps its work
+   * for them, but does not act on them.
+   */
+  decrypting?(): readonly ElectionWithCeremony[]
   /** Whether this machine has executed the chain, so that a quorum cannot show it a made-up state. */
   readonly isExecuted?: boolean
   /** The batches of tickets in which this trustee may have a part. */
@@ -61,16 +66,17 @@ export function createChainBoard({
   readonly ballots: BallotArchive
 }): TrusteeBoard {
   const areVerified = (): boolean => chain.proofsVerifiedTo() >= chain.state().head.height
+  const inPhases = (phases: readonly string[]): readonly ElectionWithCeremony[] => {
+    const state = chain.state()
+    return liveElections(state).flatMap((record) => {
+      const ceremony = phases.includes(record.phase) && electionCeremony(state, record.draft.uuid)
+      return ceremony ? [{ record, ceremony }] : []
+    })
+  }
   return {
     isExecuted: true,
-    elections: async () => {
-      const state = chain.state()
-      const phases = areVerified() ? ['draft', 'decrypting'] : ['draft']
-      return liveElections(state).flatMap((record) => {
-        const ceremony = phases.includes(record.phase) && electionCeremony(state, record.draft.uuid)
-        return ceremony ? [{ record, ceremony }] : []
-      })
-    },
+    elections: async () => inPhases(areVerified() ? ['draft', 'decrypting'] : ['draft']),
+    decrypting: () => inPhases(['decrypting']),
     batches: async () => {
       const state = chain.state()
       if (!areVerified()) return []

@@ -26,7 +26,18 @@ const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, Duty['kind']>> = {
 }
 
 /** The duty of the trustee with this key. Undefined if it has none. */
-export function dutyOf({ record, ceremony }: ElectionWithCeremony, publicKey: Uint8Array): Duty | undefined {
+export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): Duty | undefined {
+  const duty = owedDutyOf(election, publicKey)
+  if (duty?.kind !== 'shuffle') return duty
+  const { record, ceremony } = election
+  return record.mixing?.turn === ownerOf(record.draft, ceremony, duty.place) ? duty : undefined
+}
+
+/** The duty that the election needs from this trustee now, or the shuffle that it may need in a later turn. */
+export function owedDutyOf(
+  { record, ceremony }: ElectionWithCeremony,
+  publicKey: Uint8Array,
+): Duty | undefined {
   const { draft, phase } = record
   const place = trusteePlace(draft, publicKey)
   if (place === undefined) return undefined
@@ -41,6 +52,7 @@ export function dutyOf({ record, ceremony }: ElectionWithCeremony, publicKey: Ui
   if (record.mixing === undefined) return isNeeded ? { kind: 'decryption', place } : undefined
   const { turn, shuffles, publications } = record.mixing
   const mixing = { shuffles: shuffles.length, before: publications.find((one) => one.owner === owner) }
-  if (turn === owner) return { kind: 'shuffle', place, mixing }
-  return turn === 0 && isNeeded ? { kind: 'decryption', place, mixing } : undefined
+  if (turn === 0) return isNeeded ? { kind: 'decryption', place, mixing } : undefined
+  const mayShuffle = turn === owner || shuffles.every((one) => one.owner !== owner)
+  return mayShuffle ? { kind: 'shuffle', place, mixing } : undefined
 }

@@ -84,9 +84,13 @@ export class DecryptionGate {
     await this.#files.run('waiting', () => this.#show())
   }
 
-  /** Forgets all other elections and administrators. */
+  /** Stops and forgets the checks of all other tallies. */
+  keepChecks(elections: readonly ElectionWithCeremony[]): void {
+    this.#checks.keep(elections)
+  }
+
+  /** Forgets what it has told the operator about all other elections and administrators. */
   async keep(uuids: ReadonlySet<string>, administrators: ReadonlySet<string>): Promise<void> {
-    this.#checks.keep(uuids)
     for (const uuid of this.#told.keys()) if (uuid !== '' && !uuids.has(uuid)) this.#told.delete(uuid)
     for (const one of this.#waiting.keys()) if (!administrators.has(one)) this.#waiting.delete(one)
     await this.#files.run('waiting', () => this.#show())

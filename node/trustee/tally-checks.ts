@@ -42,14 +42,15 @@ export class TallyChecks {
 
   async stop(): Promise<void> {
     this.#isStopped = true
-    this.keep(new Set())
+    this.keep([])
     await this.#lanes.ended()
   }
 
-  /** Forgets the verdicts on all other elections, and stops their checks. */
-  keep(uuids: ReadonlySet<string>): void {
-    for (const [uuid, { abort }] of this.#checks) {
-      if (uuids.has(uuid)) continue
+  /** Forgets the verdicts on all tallies but those of these elections as they stand, and stops their checks. */
+  keep(elections: readonly ElectionWithCeremony[]): void {
+    const views = new Set(elections.map((election) => tallyView(this.#networkId, election)))
+    for (const [uuid, { view, abort }] of this.#checks) {
+      if (views.has(view)) continue
       abort.abort()
       this.#checks.delete(uuid)
     }

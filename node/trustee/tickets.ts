@@ -95,7 +95,7 @@ export class TicketOpener {
   }
 
   /** Creates the trustee's next transaction for a batch. Undefined if it has to wait for the operator. */
-  async act(duty: TicketDuty, open: OpenBatch): Promise<Act | undefined> {
+  async act(actor: Actor, duty: TicketDuty, open: OpenBatch): Promise<Act | undefined> {
     try {
       const { answers } = this.#dependencies
       const admitted = await answers.admit(duty.place, open.exchange)
@@ -105,8 +105,8 @@ export class TicketOpener {
       if (!known.ok) return known
       if (duty.kind === 'ticket-shuffle') return ok(await this.#shuffle(open))
       if (!(await this.#dependencies.gate.allowsTickets(open))) return undefined
-      const proven = await this.#prove(open)
-      return proven.ok ? await this.#decrypt(duty, open) : proven
+      const proven = await this.#prove(actor, open)
+      return proven.ok ? await this.#decrypt(actor, duty, open) : proven
     } catch (error) {
       return refuse('later', reasonOf(error))
     }
@@ -124,7 +124,7 @@ export class TicketOpener {
   }
 
   /** Checks the batch on what registrars, voters and trustees have signed, and records it. */
-  async #prove(open: OpenBatch): Promise<Result<void, ActRefusal>> {
+  async #prove(actor: Actor, open: OpenBatch): Promise<Result<void, ActRefusal>> {
     const { election, batch, exchange } = open
     if (!open.isCounting)
       return refuse('refused', `batch ${batch.number} of tickets is of an exchange that does not count`)
@@ -134,7 +134,7 @@ export class TicketOpener {
     ): Promise<readonly TransactionOf<K>[] | undefined> => {
       const found: TransactionOf<K>[] = []
       for (const id of ids) {
-        const transaction = await this.#actor.transaction(id)
+        const transaction = await actor.transaction(id)
         if (transaction?.kind !== kind) return undefined
         found.push(transaction as TransactionOf<K>)
       }
@@ -173,9 +173,9 @@ export class TicketOpener {
     })
   }
 
-  async #decrypt({ place, owner }: TicketDuty, open: OpenBatch): Promise<Act> {
+  async #decrypt(actor: Actor, { place, owner }: TicketDuty, open: OpenBatch): Promise<Act> {
     const { batch, exchange } = open
-    const key = await decryptionKey(this.#actor, { kind: 'decryption', place }, exchange)
+    const key = await decryptionKey(actor, { kind: 'decryption', place }, exchange)
     if (!key.ok) return key
     const decryption = await this.#dependencies.mixer(
       { kind: 'ticket-decryption', ...jobOf(open), key: toBigEndian(key.value, 32) },

@@ -17,13 +17,14 @@ import type { Logger } from '../log.ts'
 import { type Act, type Actor, act } from './acts.ts'
 import { Answers } from './answers.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
-import { type Duty, dutyOf } from './duty.ts'
+import { Downloads } from './downloads.ts'
+import { type Duty, dutyOf, owedDutyOf } from './duty.ts'
 import { DecryptionGate } from './gate.ts'
 import { Lanes } from './lanes.ts'
 import { type Mixer, mixOnThread } from './mixer.ts'
 import { mixingJob, Publications } from './publications.ts'
 import { TicketOpener } from './tickets.ts'
-import { hashOf, stepView, tallyView } from './views.ts'
+import { hashOf, workView } from './views.ts'
 
 interface Options {
   readonly networkId: Uint8Array
@@ -54,12 +55,10 @@ interface Offered {
 interface Task {
   /** Names the transaction, with all that it depends on. */
   readonly key: string
-  /** Names the shuffle or decryption of which the transaction is a part. */
-  readonly work?: string
   readonly administrator: string
   /** For the log. */
   readonly fields: { readonly election: string; readonly [name: string]: unknown }
-  readonly create: (logger: Logger) => Promise<Act | undefined>
+  readonly create: (actor: Actor, logger: Logger) => Promise<Act | undefined>
 }
 
 export class Trustee {
@@ -70,11 +69,12 @@ export class Trustee {
   readonly #answers: Answers
   readonly #publications: Publications
   readonly #tickets: TicketOpener
+  readonly #downloads: Downloads
   /** Transactions that are not final yet, by duty. They are submitted again unchanged. */
   readonly #offered = new Map<string, Offered>()
   readonly #refused = new Map<string, number>()
   readonly #lanes = new Lanes()
-  /** The keys of all tasks and works, as read last. */
+  /** The keys of all tasks, as read last. */
   #present: ReadonlySet<string> = new Set()
   /** By administrator: the tasks for its next pass, and its passes that are under way. */
   #due = new Map<string, Task[]>()
@@ -92,6 +92,7 @@ export class Trustee {
     this.#publicKey = publicKey
     const transaction: Actor['transaction'] = (id) => board.transaction(id)
     this.#actor = { networkId, seed, random, transaction, pause: () => clock.pause() }
+    this.#downloads = new Downloads(this.#actor)
     const onChange = (): void => this.look()
     this.#gate = new DecryptionGate({ networkId, publicKey, minVoters }, { ...dependencies, onChange })
     this.#publications = new Publications(publicKey, { mixer, clock, onChange })
@@ -150,8 +151,8 @@ export class Trustee {
   async #assign(): Promise<void> {
     if (!this.#isActive()) return
     const tasks = await this.#tasks()
-    this.#present = new Set(tasks.flatMap(({ key, work = key }) => [key, work]))
-    this.#publications.keep(this.#present)
+    this.#present = new Set(tasks.map(({ key }) => key))
+    this.#downloads.keep(this.#present)
     for (const known of [this.#offered, this.#refused])
       for (const key of known.keys()) if (!this.#present.has(key)) known.delete(key)
     this.#due = new Map(tasks.map(({ administrator }) => [administrator, []]))
@@ -191,22 +192,34 @@ export class Trustee {
     const { board } = this.#dependencies
     const elections = await board.elections()
     for (const record of board.resting?.() ?? []) await this.#answers.note(record)
+    const batches = await board.batches()
+    this.#keepWork([...elections, ...(board.decrypting?.() ?? [])])
     return [
       ...elections.flatMap((election) => this.#taskOf(election) ?? []),
-      ...(await board.batches()).flatMap((open) => this.#ticketTaskOf(open) ?? []),
+      ...batches.flatMap((open) => this.#ticketTaskOf(open) ?? []),
     ]
+  }
+
+  /**
+   * Keeps the recounts, shuffles and decryptions that these elections may still need, also between the trustee's turns.
+   * Otherwise work that takes longer than a turn would never end.
+   */
+  #keepWork(elections: readonly ElectionWithCeremony[]): void {
+    const owed = elections.flatMap((election) => {
+      const duty = election.record.phase === 'decrypting' && owedDutyOf(election, this.#publicKey)
+      return duty ? [{ election, work: workView(this.#actor.networkId, duty, election) }] : []
+    })
+    this.#gate.keepChecks(owed.map(({ election }) => election))
+    this.#publications.keep(new Set(owed.map(({ work }) => work)))
   }
 
   #taskOf(election: ElectionWithCeremony): Task | undefined {
     const duty = dutyOf(election, this.#publicKey)
     if (duty === undefined) return undefined
     const { record, ceremony } = election
-    const { networkId } = this.#actor
     const { kind, mixing } = duty
     const isCeremony = record.phase === 'draft'
-    const view = isCeremony ? stepView(networkId, kind, election) : tallyView(networkId, election)
-    // A decryption that is under way at the upgrade to version 4 is made again, with the proof of its factors.
-    const work = hashOf(kind, view, kind === 'decryption' && record.safeguards !== undefined)
+    const work = workView(this.#actor.networkId, duty, election)
     // Each part of a shuffle or decryption is a transaction of its own, signed for the trustee's present step.
     const key = hashOf(
       work,
@@ -215,11 +228,10 @@ export class Trustee {
     )
     return {
       key,
-      work,
       administrator: toHex(record.administrator),
       fields: { election: record.draft.uuid, duty: kind, attempt: ceremony.attempt },
-      create: (logger) =>
-        isCeremony ? this.#answer(duty, election) : this.#count(work, duty, election, logger),
+      create: (actor, logger) =>
+        isCeremony ? this.#answer(actor, duty, election) : this.#count(actor, work, duty, election, logger),
     }
   }
 
@@ -230,7 +242,7 @@ export class Trustee {
       key: duty.key,
       administrator: toHex(open.election.administrator),
       fields: { election: open.election.draft.uuid, duty: duty.kind, batch: open.batch.number },
-      create: () => this.#tickets.act(duty, open),
+      create: (actor) => this.#tickets.act(actor, duty, open),
     }
   }
 
@@ -253,7 +265,8 @@ export class Trustee {
   async #make(key: string, logger: Logger, create: Task['create']): Promise<Offered | undefined> {
     const { clock } = this.#dependencies
     if (clock.monotonic() < (this.#refused.get(key) ?? 0)) return undefined
-    const made = await create(logger).catch((error: unknown) => {
+    const attempt = this.#downloads.attempt(key, (actor) => create(actor, logger))
+    const made = await attempt.catch((error: unknown) => {
       // A quorum can certify a state that no chain has. It must not stop the trustee in other elections.
       const isImpossible = error instanceof AssertionFailure || error instanceof TypeError
       if (!isImpossible || this.#dependencies.board.isExecuted) throw error
@@ -275,13 +288,14 @@ export class Trustee {
   }
 
   /** The answer to a step of a ceremony. Undefined if it has to wait. */
-  async #answer(duty: Duty, election: ElectionWithCeremony): Promise<Act | undefined> {
-    const made = await act(this.#actor, duty, election)
+  async #answer(actor: Actor, duty: Duty, election: ElectionWithCeremony): Promise<Act | undefined> {
+    const made = await act(actor, duty, election)
     return made.ok ? await this.#answers.release(duty, election, made.value) : made
   }
 
   /** The decryption of a tally, or the next part of a shuffle or decryption. Undefined if it has to wait. */
   async #count(
+    actor: Actor,
     work: string,
     duty: Duty,
     election: ElectionWithCeremony,
@@ -292,9 +306,9 @@ export class Trustee {
     const gate = this.#gate
     const rows = duty.kind === 'shuffle' ? gate.checkedRows(election) : await gate.rowsToDecrypt(election)
     if (rows === undefined) return undefined
-    if (duty.mixing === undefined) return await act(this.#actor, duty, election)
+    if (duty.mixing === undefined) return await act(actor, duty, election)
     if (!this.#publications.has(work)) {
-      const job = await mixingJob(this.#actor, duty, election, rows)
+      const job = await mixingJob(actor, duty, election, rows)
       if (!job.ok) return job
       const { draft, administrator } = election.record
       this.#publications.begin(

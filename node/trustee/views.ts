@@ -10,6 +10,7 @@ import {
   type ElectionDraft,
   type ElectionRecord,
   encodeTransaction,
+  ownerOf,
 } from '../../ledger/index.ts'
 import type { Duty } from './duty.ts'
 
@@ -93,6 +94,23 @@ export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony)
       mixing.shuffles.map(({ owner, hash, signature }) => [owner, hash, signature]),
     ],
   )
+}
+
+/** Names the work for a duty by all that it is made from. Turns and steps are left out, so the work outlasts them. */
+export function workView(
+  networkId: Uint8Array,
+  { kind, place }: Duty,
+  election: ElectionWithCeremony,
+): string {
+  const { record, ceremony } = election
+  if (record.phase === 'draft') return hashOf(kind, stepView(networkId, kind, election))
+  const view = tallyView(networkId, election)
+  // A decryption that is under way at the upgrade to version 4 is made again, with the proof of its factors.
+  if (kind === 'decryption') return hashOf(kind, view, record.safeguards !== undefined)
+  // A shuffle that the ledger found false is made again.
+  const owner = ownerOf(record.draft, ceremony, place)
+  const fault = record.mixing?.faults.find((one) => one.owner === owner && one.kind === 'false-shuffle')
+  return hashOf(kind, view, fault?.times)
 }
 
 const tallyHash = remembered((tally: Uint8Array) => sha256(tally))

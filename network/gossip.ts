@@ -209,7 +209,6 @@ export function createGossip(
 
   sendVotesFirst(pubsub, topicName(networkId, 'transactions'))
   const votes = topicName(networkId, 'consensus')
-  const noteOwn = hearKeptCopies(pubsub, votes, (payload) => rememberedId(votes, payload), isKept)
 
   const report = (id: string, from: PeerName, verdict: Verdict): void => {
     if (isStarted) pubsub.reportMessageValidationResult(id, from, RESULTS[verdict])
@@ -223,6 +222,12 @@ export function createGossip(
     forwarding.add(timer)
   }
 
+  /** Only an accepted copy is reported, because any other report would keep the first one from being forwarded. */
+  const copies = hearKeptCopies(pubsub, votes, isKept, async (id, from, payload) => {
+    const verdict = await queues.get('consensus')?.judge(from, ownBytes(payload))
+    if (verdict === 'accept' && copies.noteAccepted(id)) report(id, from, verdict)
+  })
+
   const onMessage = (event: CustomEvent<GossipsubMessage>): void => {
     const { msg, msgId, propagationSource } = event.detail
     const topic = topicOf.get(msg.topic)
@@ -231,6 +236,7 @@ export function createGossip(
     const from = propagationSource.toString()
     queue.judge(from, ownBytes(msg.data)).then((verdict) => {
       if (!isStarted) return
+      if (topic === 'consensus' && verdict === 'accept') copies.noteAccepted(msgId)
       const isBatch = topic === 'transactions' && msg.data.length >= limits.ANNOUNCED_BYTES
       if (isBatch && verdict === 'accept') forwardLater(msgId, from)
       else report(msgId, from, verdict)
@@ -262,7 +268,7 @@ export function createGossip(
       if (payload.length > limit) {
         throw new NetworkError('too-large', `a message of topic ${topic} has at most ${limit} bytes`)
       }
-      if (topic === 'consensus') noteOwn(payload)
+      if (topic === 'consensus') copies.noteOwn(rememberedId(votes, payload))
       await pubsub.publish(topicName(networkId, topic), payload)
     },
     stop: () => {

@@ -1,42 +1,64 @@
 /**
- * Lets a kept peer's copy of a consensus message through, although another peer has delivered it first.
+ * Has each kept peer's copy of a consensus message judged, until one copy is accepted.
  *
- * Gossipsub drops each later copy of a message, whatever the verdict on the first one. So a stranger could
- * deliver a validator's message first, have it ignored, and so hide it. This file relies on private members
- * of gossipsub, and asserts them.
+ * Gossipsub drops each later copy of a message, whatever the verdict on the first one. So a stranger or a
+ * faulty validator could deliver an honest vote first, have it ignored, and so hide it. This file relies on
+ * private members of gossipsub, and asserts them.
  */
 import { assert, RecentMap } from '../base/index.ts'
 import { MAX_KEPT_MESSAGE_IDS } from './limits.ts'
-import type { IsKept } from './types.ts'
+import type { IsKept, PeerName } from './types.ts'
 
 /** Members of gossipsub's class that are missing from its published interface. */
 export interface Receiving {
-  handleReceivedMessage(from: object, message: { topic: string; data?: Uint8Array }): Promise<void>
+  validateReceivedMessage(
+    from: object,
+    message: { topic: string; data?: Uint8Array },
+  ): Promise<{ code: string; msgIdStr?: string }>
   msgIdToStrFn(id: Uint8Array): string
   readonly seenCache: { readonly entries: Map<string, unknown>; clear(): void }
 }
 
-/**
- * Makes `pubsub` treat the first copy from a kept peer as new, on this topic. Returns a function that notes a
- * message of our own, whose copies stay known.
- */
+export interface KeptCopies {
+  /** Notes that a message was accepted, so that its copies are dropped. Returns false if that was known. */
+  noteAccepted(id: string): boolean
+  /** Notes a message before this node publishes it. Gossipsub then sends it even if a peer was first. */
+  noteOwn(id: Uint8Array): void
+}
+
+/** Calls `onCopy` with each kept peer's first copy of a message on this topic that gossipsub drops. */
 export function hearKeptCopies(
   pubsub: Receiving,
   topic: string,
-  idOf: (payload: Uint8Array) => Uint8Array,
   isKept: IsKept,
-): (payload: Uint8Array) => void {
+  onCopy: (id: string, from: PeerName, payload: Uint8Array) => void,
+): KeptCopies {
   assert(pubsub.seenCache.entries instanceof Map, 'gossipsub keeps the ids that it has seen in a map')
+  const settled = new RecentMap<'accepted' | 'own'>(MAX_KEPT_MESSAGE_IDS)
   const heard = new RecentMap<true>(MAX_KEPT_MESSAGE_IDS)
-  const keyOf = (payload: Uint8Array): string => pubsub.msgIdToStrFn(idOf(payload))
-  const handle = pubsub.handleReceivedMessage.bind(pubsub)
-  pubsub.handleReceivedMessage = (from, message) => {
-    if (message.topic === topic && message.data !== undefined && isKept(String(from))) {
-      const key = keyOf(message.data)
-      if (!heard.has(key)) pubsub.seenCache.entries.delete(key)
-      heard.set(key, true)
-    }
-    return handle(from, message)
+  const validate = pubsub.validateReceivedMessage.bind(pubsub)
+  pubsub.validateReceivedMessage = (peer, message) => {
+    const validated = validate(peer, message)
+    if (message.topic !== topic) return validated
+    return validated.then((result) => {
+      const { code, msgIdStr: id } = result
+      const from = String(peer)
+      if (code !== 'duplicate' || id === undefined || settled.has(id) || !isKept(from)) return result
+      if (!heard.has(`${id} ${from}`)) onCopy(id, from, message.data ?? new Uint8Array())
+      heard.set(`${id} ${from}`, true)
+      return result
+    })
   }
-  return (payload) => heard.set(keyOf(payload), true)
+  return {
+    noteAccepted: (id) => {
+      if (settled.has(id)) return false
+      settled.set(id, 'accepted')
+      return true
+    },
+    noteOwn: (bytes) => {
+      const id = pubsub.msgIdToStrFn(bytes)
+      if (settled.get(id) !== 'own') pubsub.seenCache.entries.delete(id)
+      settled.set(id, 'own')
+    },
+  }
 }

@@ -238,11 +238,12 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     assert.deepEqual(heard, ['2'])
   })
 
-  it("T32 hears a kept peer's consensus message that a stranger has delivered first", async () => {
-    const [validator, stranger] = [await host(), await host()]
-    const node = await host({ bootstrap: validator.addresses() })
+  it("T32 hears a kept peer's consensus message that a stranger and a faulty validator delivered first", async () => {
+    const [stranger, faulty, validator] = [await host(), await host(), await host()]
+    const senders = [stranger, faulty, validator]
+    const node = await host({ bootstrap: [...faulty.addresses(), ...validator.addresses()] })
     const heard: [PeerName, number][] = []
-    for (const peer of [validator, stranger]) peer.subscribe('consensus', async () => 'ignore')
+    for (const peer of senders) peer.subscribe('consensus', async () => 'ignore')
     node.subscribe('consensus', async (from, payload) => {
       heard.push([from, payload[0]!])
       return 'ignore'
@@ -255,13 +256,16 @@ describe('libp2p transport, among peers that keep to no rule', () => {
         void peer.publish('consensus', Uint8Array.of(0, greetings % 256, greetings >> 8))
         return heard.some(([from]) => from === peer.self)
       })
-    for (const peer of [stranger, validator]) await sends(peer)
+    for (const peer of senders) await sends(peer)
     const voters = (): PeerName[] => heard.filter(([, byte]) => byte === 1).map(([from]) => from)
-    for (const [before, peer] of [stranger, validator].entries()) {
+    for (const [before, peer] of senders.entries()) {
       await peer.publish('consensus', Uint8Array.of(1))
       await eventually('the vote is judged', () => voters().length > before)
     }
-    assert.deepEqual(voters(), [stranger.self, validator.self])
+    assert.deepEqual(
+      voters(),
+      senders.map(({ self }) => self),
+    )
   })
 
   it('T32 gives no place to a request that has not arrived', async () => {

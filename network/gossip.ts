@@ -14,6 +14,7 @@ import {
 } from '@chainsafe/libp2p-gossipsub'
 import { fromHex, sha256HexOf, utf8 } from '../base/index.ts'
 import { createDeadline } from './deadline.ts'
+import { type Opening, separateOpenings } from './gossip-openings.ts'
 import { hearKeptCopies, type Receiving } from './kept-copies.ts'
 import * as limits from './limits.ts'
 import { topicName } from './names.ts'
@@ -114,6 +115,8 @@ function gossipOptions(
     batchPublish: true,
     allowPublishToZeroTopicPeers: true,
     ignoreDuplicatePublishError: true,
+    // With these tags, libp2p would close a kept peer's connection before that of a stranger in our meshes.
+    tagMeshPeers: false,
     doPX: false,
     // `doPX` only stops us from sending addresses. Without this, a peer with a good score could make us dial any.
     scoreThresholds: { acceptPXThreshold: Number.POSITIVE_INFINITY } as GossipsubOpts['scoreThresholds'],
@@ -146,7 +149,7 @@ function gossipOptions(
 }
 
 /** Members of gossipsub's class that are missing from its published interface. */
-export interface Validating extends Sending, Receiving {
+export interface Validating extends Sending, Receiving, Opening {
   reportMessageValidationResult(id: string, from: PeerName, result: TopicValidatorResult): void
   readonly backoff: Memory
   readonly score: { readonly deliveryRecords: Memory }
@@ -157,8 +160,8 @@ interface Memory {
 }
 
 /** Clears what gossipsub keeps by the wall clock. If that was set back by an hour, no vote could be sent a second time during this hour. */
-function forget({ seenCache, backoff, score }: Validating): void {
-  for (const memory of [seenCache, backoff, score.deliveryRecords]) memory.clear()
+function forget({ seenCache, publishedMessageIds, backoff, score }: Validating): void {
+  for (const memory of [seenCache, publishedMessageIds, backoff, score.deliveryRecords]) memory.clear()
 }
 
 /** The interval between checks of the wall clock, and the smallest step that counts. Time servers correct smaller differences gradually. */
@@ -207,6 +210,7 @@ export function createGossip(
   let endLooks = (): void => undefined
   const forwarding = new Set<ReturnType<typeof setTimeout>>()
 
+  separateOpenings(pubsub)
   sendVotesFirst(pubsub, topicName(networkId, 'transactions'))
   const votes = topicName(networkId, 'consensus')
 

@@ -17,6 +17,8 @@ export interface Receiving {
   ): Promise<{ code: string; msgIdStr?: string }>
   msgIdToStrFn(id: Uint8Array): string
   readonly seenCache: { readonly entries: Map<string, unknown>; clear(): void }
+  /** The ids that we have published. They are kept as long as those in `seenCache`. */
+  readonly publishedMessageIds: { has(id: string): boolean; clear(): void }
 }
 
 export interface KeptCopies {
@@ -34,6 +36,7 @@ export function hearKeptCopies(
   onCopy: (id: string, from: PeerName, payload: Uint8Array) => void,
 ): KeptCopies {
   assert(pubsub.seenCache.entries instanceof Map, 'gossipsub keeps the ids that it has seen in a map')
+  assert(typeof pubsub.publishedMessageIds.has === 'function', 'gossipsub keeps the ids of our messages')
   const settled = new RecentMap<'accepted' | 'own'>(MAX_KEPT_MESSAGE_IDS)
   const heard = new RecentMap<true>(MAX_KEPT_MESSAGE_IDS)
   const validate = pubsub.validateReceivedMessage.bind(pubsub)
@@ -57,7 +60,7 @@ export function hearKeptCopies(
     },
     noteOwn: (bytes) => {
       const id = pubsub.msgIdToStrFn(bytes)
-      if (settled.get(id) !== 'own') pubsub.seenCache.entries.delete(id)
+      if (!pubsub.publishedMessageIds.has(id)) pubsub.seenCache.entries.delete(id)
       settled.set(id, 'own')
     },
   }

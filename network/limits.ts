@@ -117,6 +117,8 @@ export const MAX_STATEMENT_BYTES = 128
 export const MAX_GOSSIP_FRAME_BYTES: number = 16 * MIB
 /** Gossip that waits for a slow peer. Further batches are dropped. If other messages exceed it, the peer is disconnected, and starts with empty buffers when it comes back. */
 export const MAX_GOSSIP_OUTBOUND_BYTES: number = 32 * MIB
+/** The time in which a peer must agree to our gossip stream. It is as long as that for identifying. */
+export const GOSSIP_OPENING_TIMEOUT_MS: number = IDENTIFY_TIMEOUT_MS
 /** The target number of peers in a mesh. If there are no more peers than this, everyone gets each message at the first hop. */
 export const MESH_PEERS = 8
 /** With at most this many bootstrap peers, a host sends its own messages to all peers and not only to the mesh. */

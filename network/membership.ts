@@ -267,11 +267,13 @@ function isRequest({ protocol }: Stream): boolean {
   return (protocol.split('/')[3] ?? '') in PROTOCOL_LIMITS
 }
 
-/** Whether a peer supports gossip but we have no gossip stream to it. */
+/** Whether a peer supports gossip but we cannot write to it. Gossipsub closes only our half of a stream. */
 function hasBrokenGossip(connections: readonly Connection[], identity: IdentifyResult): boolean {
   const isGossip = (protocol: string): boolean => protocol.startsWith('/meshsub/')
   if (!identity.protocols.some(isGossip)) return false
   return !connections.some(({ streams }) =>
-    streams.some(({ direction, protocol }) => direction === 'outbound' && isGossip(protocol)),
+    streams.some(
+      (one) => one.direction === 'outbound' && one.writeStatus === 'writable' && isGossip(one.protocol),
+    ),
   )
 }

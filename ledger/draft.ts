@@ -22,11 +22,11 @@ import { allTrustees } from './trustees.ts'
 import type { ElectionDraft } from './types.ts'
 
 /**
- * Checks a draft. Which characters a trustee's name may have depends on the Unicode tables of this JavaScript
- * engine.
+ * Checks a draft as protocol versions 1 to 3 do. Which characters a trustee's name may have, and how deep an
+ * `extra` may be, depends on this JavaScript engine.
  */
 export function checkDraft(draft: ElectionDraft): Checked {
-  const checked = checkDraftForm(draft)
+  const checked = checkForm(draft, draft.questions)
   return checked.ok && allTrustees(draft).some(({ name }) => /\p{C}/u.test(name))
     ? refuse('draft-invalid', NAME_FAULT)
     : checked
@@ -36,11 +36,43 @@ const NAME_FAULT =
   `a trustee's name must be a text of 1 to ${limits.MAX_NAME_LENGTH} characters ` +
   'without control characters'
 
-/** Checks a draft by the rules that give the same verdict on every JavaScript engine. */
+/**
+ * Checks a draft by the rules that give the same verdict on every JavaScript engine. It skips an `extra` that
+ * {@link checkExtraDepth} refuses, because a stored draft of an older version may have one.
+ */
 export function checkDraftForm(draft: ElectionDraft): Checked {
+  const shallow = draft.questions.map((question) =>
+    isTooDeep(question) ? { ...question, extra: '0' } : question,
+  )
+  return checkForm(draft, shallow)
+}
+
+/** Checks the depth of each question's `extra`, in linear time and without parsing it. */
+export function checkExtraDepth({ questions }: ElectionDraft): Checked {
+  const at = questions.findIndex(isTooDeep)
+  return at < 0
+    ? ok(undefined)
+    : refuse('draft-invalid', `question ${at + 1}: its extra has more than ${limits.MAX_EXTRA_DEPTH} levels`)
+}
+
+function isTooDeep(question: AnyQuestion): boolean {
+  const json = isNumbers(question) || isLists(question) ? (question.extra ?? '') : ''
+  let depth = 0
+  let isInText = false
+  for (let at = 0; at < json.length && depth <= limits.MAX_EXTRA_DEPTH; at++) {
+    const character = json[at]
+    if (character === '\\') at += 1
+    else if (character === '"') isInText = !isInText
+    else if (!isInText && (character === '[' || character === '{')) depth += 1
+    else if (!isInText && (character === ']' || character === '}')) depth -= 1
+  }
+  return depth > limits.MAX_EXTRA_DEPTH
+}
+
+function checkForm(draft: ElectionDraft, questions: readonly AnyQuestion[]): Checked {
   const fault =
     faultOfTexts(draft) ??
-    faultOfQuestions(draft.questions) ??
+    faultOfQuestions(questions) ??
     faultOfKeys('registrar', draft.registrars, limits.MAX_REGISTRARS) ??
     faultOfThreshold(draft) ??
     faultOfTrustees(draft) ??

@@ -150,6 +150,11 @@ export const MAX_REASON_BYTES = 2048
 export const MAX_MIXED: number = 2 ** 14
 /** The counting method of a question, as JSON with the names of the grades, in bytes of UTF-8. */
 export const MAX_EXTRA_BYTES = 8192
+/**
+ * Maximum levels of arrays and objects in that JSON. Writing JSON takes time by the square of its depth, and
+ * fails at a depth that depends on the stack.
+ */
+export const MAX_EXTRA_DEPTH = 32
 /** Answers to a question for rankings or grades. So many numbers fit into one point of the group. */
 export const MAX_NUMBERS = 30
 /** A part of a shuffle or a decryption: a shuffle of 1,000 ciphertexts. */

@@ -1,8 +1,8 @@
 /** The rules for a new draft that depend on the state. `draft.ts` has the rules that do not. */
-import { ok, refuse, toHex } from '../base/index.ts'
+import { ok, refuse, remembered, toHex } from '../base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../election/index.ts'
 import { genesisAt } from './amendments.ts'
-import { checkDraft, checkDraftForm } from './draft.ts'
+import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
 import { faultOfPlaces } from './draft-places.ts'
 import type { Find } from './election-state.ts'
 import { nextRules } from './governance.ts'
@@ -11,7 +11,12 @@ import { isReadableName } from './measure-rules.ts'
 import { isRegistered, type State } from './state.ts'
 import type { Checked, TransactionOf } from './transaction.ts'
 import { allTrustees } from './trustees.ts'
-import type { ElectionDraft, Genesis } from './types.ts'
+import type { ElectionDraft, Genesis, Party } from './types.ts'
+
+// The pool checks a waiting draft again and again, and these verdicts do not depend on the state.
+const depthOf = remembered(checkExtraDepth)
+const formOf = remembered(checkDraftForm)
+const olderFormOf = remembered(checkDraft)
 
 /** Checks a draft for a block at `time`. With `hasLimits`, the limits of protocol version 4 apply. */
 export function checkNewDraft(
@@ -26,7 +31,8 @@ export function checkNewDraft(
   const genesis = genesisAt(state, state.head.height + 1)
   if (!isRegistered(genesis.administrators, administrator))
     return refuse('unknown-administrator', `no administrator has the key ${toHex(administrator)}`)
-  const checked = rules?.hasSafeguards === true ? checkDraftForm(draft) : checkDraft(draft)
+  if (hasLimits && !depthOf(draft).ok) return depthOf(draft)
+  const checked = rules?.hasSafeguards === true ? formOf(draft) : olderFormOf(draft)
   if (!checked.ok) return checked
   if (rules?.hasAllQuestions !== true && draft.questions.some(isTyped))
     return refuse('wrong-version', 'lists, rankings and grades need protocol version 2')
@@ -51,17 +57,23 @@ function faultOfClosing({ closesAt }: ElectionDraft): string | undefined {
   return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
 }
 
+/** Groups the network's validators and trustees by their comparable names. */
+const institutionsOf = remembered(({ validators, trustees }: Genesis) => {
+  const byName = new Map<string, readonly Party[]>()
+  for (const party of [...validators, ...trustees]) {
+    const name = comparable(party.name)
+    byName.set(name, [...(byName.get(name) ?? []), party])
+  }
+  return byName
+})
+
 /** Refuses a trustee with the name of one of the network's validators or trustees, but with another key. */
-function faultOfNames(draft: ElectionDraft, { validators, trustees }: Genesis): string | undefined {
-  const institutions = [...validators, ...trustees].map(({ name, publicKey }) => ({
-    name: comparable(name),
-    publicKey,
-  }))
+function faultOfNames(draft: ElectionDraft, genesis: Genesis): string | undefined {
+  const institutions = institutionsOf(genesis)
   for (const { name, publicKey } of allTrustees(draft)) {
     if (!isReadableName(name)) return "a trustee's name has characters that cannot be read"
-    const own = comparable(name)
-    const namesakes = institutions.filter((institution) => institution.name === own)
-    if (namesakes.length > 0 && !isRegistered(namesakes, publicKey))
+    const namesakes = institutions.get(comparable(name))
+    if (namesakes !== undefined && !isRegistered(namesakes, publicKey))
       return (
         `the trustee "${name}" has the name of one of the network's institutions, but another key; ` +
         'give an outside trustee a name of its own'

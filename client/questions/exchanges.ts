@@ -1,6 +1,6 @@
 /** Finds the exchanges of an election: certified, complete, and only those that count (`ledger/exchange.ts`). */
 import { type Exchange, exchangeIn, exchangeUuid } from '../../election/any/index.ts'
-import { countingExchanges, type ElectionDraft } from '../../ledger/index.ts'
+import { countingExchanges, type ElectionDraft, isDraftedAfter } from '../../ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE, EXCHANGES_MAX } from '../limits.ts'
 import { type Reader, readElection } from '../reads.ts'
@@ -16,22 +16,26 @@ export async function readExchanges(
   reader: Reader,
   election: CertifiedElection,
 ): Promise<readonly CertifiedExchange[]> {
-  const numbered = await readNumbered(reader, election.record.draft.uuid)
+  const numbered = await readNumbered(reader, election)
   return countingExchanges(election.record, numbered).map(({ found, ...stated }) => ({
     ...stated,
     read: found,
   }))
 }
 
-/** Reads the elections with the uuids of an election's exchanges, up to the first missing number. */
-async function readNumbered(reader: Reader, uuid: string): Promise<readonly CertifiedElection[]> {
+/** Reads the elections with the uuids of an election's exchanges, up to the first that is missing or too late. */
+async function readNumbered(
+  reader: Reader,
+  { record }: CertifiedElection,
+): Promise<readonly CertifiedElection[]> {
+  const { uuid } = record.draft
   const found: CertifiedElection[] = []
   // Most elections have no exchange, and these need only one question.
   for (let from = 0, count = 1; from < EXCHANGES_MAX; from += count, count = ELECTORATES_AT_ONCE) {
     const numbers = Array.from({ length: count }, (_, i) => from + i)
     const reads = await Promise.all(numbers.map((number) => readIfThere(reader, exchangeUuid(uuid, number))))
     for (const read of reads) {
-      if (read === undefined) return found
+      if (read === undefined || isDraftedAfter(read.record, record)) return found
       found.push(read)
     }
   }

@@ -7,3 +7,9 @@
 export const GROUP_MINIMUM: number = 1 / 512
 /** Maximum bytes of peers' transactions in verification, without minimums. A new ballot waits behind all of them. */
 export const MAX_VERIFYING_BYTES: number = 8 * 2 ** 20
+
+/** Maximum waiting transactions of a costly kind that are checked again after one block (rechecks.ts). */
+export const MAX_RECHECKS: ReadonlyMap<string, number> = new Map([
+  ['draft', 32],
+  ['ticketStrike', 2],
+])

@@ -35,6 +35,7 @@ import {
 } from './entry.ts'
 import { BUSY, type Held, KNOWN, OVER_BUDGET, outcomesOf, type Received, SLOT_FULL } from './held.ts'
 import { Rates } from './rates.ts'
+import { Rechecks } from './rechecks.ts'
 import { type PoolLimits, PoolSpace } from './space.ts'
 import { type Verification, type VerificationDependencies, verifyEntries } from './verification.ts'
 
@@ -61,6 +62,7 @@ export class Pool {
   readonly #held = new Map<string, Held>()
   readonly #early = new EarlyBallots()
   readonly #refused = new RecentMap<PoolOutcome>(MAX_REFUSED_IDS)
+  readonly #rechecks = new Rechecks()
   readonly #rates: Rates
   readonly #listeners: ((entry: PoolEntry) => void)[] = []
   readonly #adopters: ((entry: PoolEntry) => void)[] = []
@@ -378,7 +380,7 @@ export class Pool {
       const phase = electionRecord(committed.state, uuid)?.phase
       return phase === 'open' || phase === 'frozen'
     }
-    for (const entry of this.#space.shares.doubtful(takesBallots))
+    for (const entry of this.#rechecks.due(this.#space.shares.doubtful(takesBallots)))
       if (entry.transaction.kind === 'ballot' || this.#admission(entry).code !== 'accepted')
         this.#remove(entry.id)
   }

@@ -10,6 +10,7 @@ import { publishPage } from './draft/publish.ts'
 import { newElectionPage } from './elections/new.ts'
 import { electionsPage } from './elections/page.ts'
 import { electionPage } from './elections/tasks-page.ts'
+import { evidencePage } from './enrolment/agreement.ts'
 import { exchangedPage } from './enrolment/exchanged.ts'
 import { enrolmentPage, missingPage } from './enrolment/page.ts'
 import { languagePage } from './frame/language.ts'
@@ -41,7 +42,7 @@ export const PAGES: readonly Page[] = [
   ...[trialPage, trialLetterPage, votersTrialPage, trialDraftsPage, trialResultsPage],
   ...[votersPage, codesPage, rollPage, comparePage],
   ...[lettersPage, lettersFilePage],
-  ...[enrolmentPage, missingPage, exchangedPage],
+  ...[enrolmentPage, missingPage, evidencePage, exchangedPage],
   ...[totalsPage, resultPage, pollResultPage, putAwayPage, destroyPage, keptPage],
   ...[mailPage, mailingPage, mailVoterPage, unreachedPage, mailServerPage],
   ...[votingPage, paperPage, paperCodesPage, strikePage, paperFilePage, attendancePage, attendanceFilePage],

@@ -130,6 +130,17 @@ export async function* readEntries(path: string): AsyncGenerator<Kept> {
     throw invalid(path, 'is incomplete or was altered; ask for it again')
 }
 
+/** Returns 128 bits of the hash that the desk has signed, in hexadecimal. It does not verify the signature. */
+export async function fingerprintOf(path: string): Promise<string> {
+  const hash = createHash('sha256')
+  let waiting = ''
+  for await (const text of linesOf(path)) {
+    hash.update(waiting)
+    waiting = `${text}\n`
+  }
+  return hash.digest('hex').slice(0, 32)
+}
+
 /** Parses the first line of a file, and verifies that a registrar has signed the key of its desk. */
 export function parseHead(path: string, text: string): EvidenceHead {
   const read = HEAD.safeParse(jsonOf(path, text))

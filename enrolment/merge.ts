@@ -17,6 +17,7 @@ import { type Listed, missingColumn, People } from './people.ts'
 import { type Found, standingEntries } from './standing.ts'
 import { exchangesOf, type Terms } from './terms.ts'
 import { ProviderKeys } from './token.ts'
+import { chooseFiles, type EvidenceFile as File } from './versions.ts'
 
 /** A person on a roll, with the credential or ticket that stands there. */
 export interface Enrollee {
@@ -29,6 +30,7 @@ export interface MergeFault {
   readonly code:
     | 'other-terms'
     | 'other-keys'
+    | 'files-differ'
     | 'entries-invalid'
     | 'entries-missing'
     | 'entries-disputed'
@@ -48,7 +50,7 @@ export interface Merged {
   readonly electionName: string
   /** The registrars whose desks' files count. */
   readonly desks: readonly string[]
-  /** The first lines of all files, also of those that do not count. */
+  /** The first line of the newest file of each desk, also if it does not count. */
   readonly given: readonly EvidenceHead[]
   readonly people: People
   /** Who is on the roll of the election, or on those of its exchanges, by the ids (UUID) of these. */
@@ -66,6 +68,8 @@ export interface MergeSteps {
   /** Names the registrar with this key, if the caller has read the names from the network. */
   readonly registrarName?: ((key: string) => string) | undefined
 }
+
+const FILES_DIFFER = 'it has signed files with different entries after the end, so none of its files counts'
 
 /** Merges files of {@link writeEvidence}. */
 export async function mergeEvidence(
@@ -121,19 +125,20 @@ async function countingFiles(
   paths: readonly string[],
   { registrars, registrarName }: MergeSteps,
 ): Promise<Pick<Merged, 'given' | 'faults'> & { readonly files: readonly File[] }> {
-  // In an order that does not depend on the command.
-  const all = (await Promise.all(paths.map(async (path) => ({ path, head: await readHead(path) })))).sort(
-    (a, b) => (a.head.key.registrar < b.head.key.registrar ? -1 : 1),
-  )
-  refuseDoubles(all)
-  refuseStrangers(all, registrars)
+  const read = await Promise.all(paths.map(async (path) => ({ path, head: await readHead(path) })))
+  refuseDoubles(read)
+  refuseStrangers(read, registrars)
+  const { counting, leftOut } = await chooseFiles(read)
+  if (counting.length === 0)
+    throw new OfficeError('evidence-twice', `no desk is left, because for each one ${FILES_DIFFER}`)
+  const all = [...counting, ...leftOut]
   const named = (files: readonly File[]): readonly EvidenceHead[] =>
     withAgreedNames(files.map(({ head }) => head)).map((head) => ({
       ...head,
       registrar: registrarName?.(head.key.registrar) ?? head.registrar,
     }))
-  const agreeing = agreeingFiles(all)
-  if (agreeing.length === 0) throw termsDiffer(named(all))
+  const agreeing = agreeingFiles(counting)
+  if (agreeing.length === 0) throw termsDiffer(named(counting))
   const heads = named(agreeing)
   const given = named(all)
   const faults: MergeFault[] = []
@@ -141,7 +146,8 @@ async function countingFiles(
     if (agreeing.includes(all[i]!)) continue
     // Otherwise a forged first line would put an honest desk out of the count.
     await verifyEvidence(all[i]!.path)
-    faults.push(otherTerms(heads[0]!, head))
+    if (i < counting.length) faults.push(otherTerms(heads[0]!, head))
+    else faults.push({ code: 'files-differ', desk: head.registrar, people: [], detail: FILES_DIFFER })
   }
   return { files: agreeing.map(({ path }, i) => ({ path, head: heads[i]! })), given, faults }
 }
@@ -194,10 +200,14 @@ async function judge(
   return found
 }
 
-type File = { readonly path: string; readonly head: EvidenceHead }
-
+/** Refuses two files of one desk if their times cannot decide between them. */
 function refuseDoubles(files: readonly File[]): void {
-  const double = files.find((file, i) => file.head.key.registrar === files[i - 1]?.head.key.registrar)
+  const isDouble = (one: EvidenceHead, other: EvidenceHead): boolean =>
+    one.key.registrar === other.key.registrar &&
+    ((one.exportedAt ?? other.exportedAt) === undefined ||
+      one.terms.election !== other.terms.election ||
+      one.terms.network !== other.terms.network)
+  const double = files.find((file, i) => files.slice(0, i).some(({ head }) => isDouble(head, file.head)))
   if (double === undefined) return
   const { path, head } = double
   throw new OfficeError(

@@ -4,102 +4,26 @@
  */
 import { randomUUID } from 'node:crypto'
 import { cp, mkdir, readdir, rename, rm, stat } from 'node:fs/promises'
-import { basename, dirname, join } from 'node:path'
-import * as z from 'zod'
+import { basename, join } from 'node:path'
 import { calendarTime } from '../../base/index.ts'
 import { agreeingFiles } from '../../enrolment/agreement.ts'
 import { exportTime, isOlder } from '../../enrolment/completeness.ts'
-import { type EvidenceHead, readHead } from '../../enrolment/evidence.ts'
+import { type EvidenceHead, fingerprintOf, readHead } from '../../enrolment/evidence.ts'
 import { type MergeFault, verifyEvidence } from '../../enrolment/merge.ts'
 import { quoted } from '../../enrolment/names.ts'
 import { makeRolls } from '../../enrolment/roll.ts'
+import { chooseFiles, isFinal } from '../../enrolment/versions.ts'
 import { createDirectory } from '../../node/file-system.ts'
-import { exists } from '../../node/home/home.ts'
 import type { Desk } from '../../office/desk.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
-import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
+import { codesIn } from '../../office/voters/forget.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
-import { JsonFile } from '../folder/json-file.ts'
-import { STANDINGS, type Standing, standingOf } from './standing.ts'
+import { COUNTED, type Counted, fileOf, folderOf, matchingRolls } from './counted.ts'
+import { standingOf } from './standing.ts'
 
 /** Maximum number of people that a stored fault names. */
 const NAMES_MAX = 1_000
-
-/** A list to sign: that of the election, or of one of its exchanges. */
-export interface MadeRoll {
-  readonly election: string
-  readonly voters: number
-}
-
-/** What the evidence says. */
-export interface Counted {
-  readonly version: 1
-  /** The folder with the lists; empty as long as nobody has enrolled. */
-  readonly lists: string
-  readonly isExchange: boolean
-  /** When the voters can no longer log in, in milliseconds since 1970. */
-  readonly closesAt: number
-  /** The time at or after which the files of most desks were exported. */
-  readonly at: number
-  /** Whether the files are enough to sign. Undefined if an earlier release counted them. */
-  readonly standing?: Standing
-  /** The keys of the registrars whose files are missing, or are from before the end. */
-  readonly awaited?: readonly string[]
-  /** The keys of the registrars whose files have no time of export. */
-  readonly undated?: readonly string[]
-  /** When each file was brought, by its registrar's key. */
-  readonly brought?: Readonly<Record<string, number>>
-  /** The names of the registrars whose desks have told what they have. */
-  readonly desks: readonly string[]
-  readonly enrolled: number
-  readonly eligible: number
-  readonly rolls: readonly MadeRoll[]
-  readonly hasMissing: boolean
-  /** What differs between the desks, in English, with the names of people. */
-  readonly faults: readonly string[]
-}
-
-const COUNTED: z.ZodType<Counted> = z.object({
-  version: z.literal(1),
-  lists: z.string().default(''),
-  isExchange: z.boolean().default(false),
-  ...{ closesAt: z.number().default(0), at: z.number().default(0) },
-  standing: z.enum(STANDINGS).exactOptional(),
-  awaited: z.array(z.string()).exactOptional(),
-  undated: z.array(z.string()).exactOptional(),
-  brought: z.record(z.string(), z.number()).exactOptional(),
-  desks: z.array(z.string()).default([]),
-  ...{ enrolled: z.int().default(0), eligible: z.int().default(0) },
-  rolls: z.array(z.object({ election: z.string(), voters: z.int() })).default([]),
-  hasMissing: z.boolean().default(false),
-  faults: z.array(z.string()).default([]),
-})
-
-// Earlier releases stored faults of any length.
-const fileOf = ({ path }: ElectionFolder): JsonFile<Counted> =>
-  new JsonFile(join(path, 'enrolment.json'), COUNTED, { version: 1 }, VOTERS_BYTES_MAX)
-
-const folderOf = ({ path }: ElectionFolder): string => join(path, 'enrolment')
-
-/** Returns what the evidence says; undefined as long as there is none. */
-export async function countedIn(folder: ElectionFolder): Promise<Counted | undefined> {
-  const file = fileOf(folder)
-  return (await exists(file.path)) ? file.read() : undefined
-}
-
-/** Returns the ids (UUID) of the exchanges for which somebody has enrolled; undefined as long as more voters can come. */
-export function exchangesWithVoters({
-  at,
-  closesAt,
-  isExchange,
-  rolls,
-  standing = 'agreed',
-}: Counted): readonly string[] | undefined {
-  return isExchange && standing === 'agreed' && at >= closesAt
-    ? rolls.map(({ election }) => election)
-    : undefined
-}
 
 /** The values that the desks' evidence must match. */
 export interface Expected {
@@ -107,6 +31,10 @@ export interface Expected {
   /** Public keys of the election's registrars, in hexadecimal. */
   readonly registrars: readonly string[]
   readonly registrarName: (key: string) => string
+  /** The hashes of the accepted rolls in hexadecimal, by the ids (UUID) of their elections. */
+  readonly accepted: ReadonlyMap<string, string>
+  /** Whether a registrar has published a roll. It can follow from any file, so then none is dropped. */
+  readonly isPublished: boolean
 }
 
 interface Stored {
@@ -115,11 +43,12 @@ interface Stored {
   readonly broughtAt: number
   readonly path: string
   readonly head: EvidenceHead
+  readonly fingerprint: string
 }
 
 /**
- * Stores the evidence of a desk, in place of an older file of the same registrar, and counts again. A file that
- * differs from the others is kept, too, because the next file can show that it is the honest one.
+ * Stores the evidence of a desk, and counts again. It replaces older files of the same registrar, except final ones.
+ * A file that differs from the others is kept, too, because the next file can show that it is the honest one.
  */
 export async function bringEvidence(
   folder: ElectionFolder,
@@ -143,20 +72,26 @@ export async function bringEvidence(
       throw new OfficeError('evidence-invalid', `the key ${registrar} is no registrar of this election`)
     await verifyEvidence(path)
     const stored = await storedFiles(folder, expected)
-    const earlier = stored.find((one) => one.registrar === registrar)
+    const own = stored.filter((one) => one.registrar === registrar)
+    const newer = own.find((one) => isOlder(head, one.head))
+    const isKept = (one: EvidenceHead): boolean => expected.isPublished || isFinal(one)
     // Each registrar has files of the others, and can pass an old one on.
-    if (earlier !== undefined && isOlder(head, earlier.head))
+    if (newer !== undefined && !isKept(head))
       throw new OfficeError('evidence-older', `a newer file of ${expected.registrarName(registrar)} is here`)
-    const others = stored.filter((one) => one.registrar !== registrar)
-    const counted = await count(
-      folder,
-      [...others, { path, head, registrar, broughtAt: Date.now() }],
-      expected,
-      desk,
+    const fingerprint = await fingerprintOf(path)
+    const isReplaced = (one: Stored): boolean => isOlder(one.head, head) || one.head.exportedAt === undefined
+    const dropped = own.filter(
+      (one) => one.fingerprint === fingerprint || (!isKept(one.head) && isReplaced(one)),
     )
-    // The file keeps the name that an earlier release gave it.
-    await rename(path, earlier?.path ?? join(directory, `${registrar}.evidence`))
-    await keepCount(folder, counted)
+    const brought = { path, head, registrar, fingerprint, broughtAt: newer?.broughtAt ?? Date.now() }
+    const files = [...stored.filter((one) => !dropped.includes(one)), brought]
+    const counted = await countAll(folder, files, expected, desk)
+    const name = `${fingerprint}.evidence`
+    await rename(path, join(directory, name))
+    for (const one of dropped) if (basename(one.path) !== name) await rm(one.path)
+    const kept = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
+    await keepCount(folder, { ...counted, files: kept })
+    if ((await matchingRolls(folder, counted, expected.accepted)).length > 0) await keepRoll(folder, counted)
   } finally {
     await rm(path, { force: true })
   }
@@ -164,7 +99,7 @@ export async function bringEvidence(
 
 /** Counts the stored files again. */
 export async function countAgain(folder: ElectionFolder, expected: Expected, desk: Desk): Promise<Counted> {
-  return keepCount(folder, await count(folder, await storedFiles(folder, expected), expected, desk))
+  return keepCount(folder, await countAll(folder, await storedFiles(folder, expected), expected, desk))
 }
 
 /** Notes the clerk's word that no more files will come. */
@@ -181,28 +116,88 @@ async function storedFiles(folder: ElectionFolder, { registrars }: Expected): Pr
       const path = join(directory, name)
       const head = await readHead(path)
       const { registrar } = head.key
-      const broughtAt = counted.brought?.[registrar] ?? Math.min(counted.at, (await stat(path)).mtimeMs)
-      return { path, head, registrar, broughtAt }
+      const { mtimeMs } = await stat(path)
+      const broughtAt = counted.brought?.[registrar] ?? Math.min(counted.at, mtimeMs)
+      return { path, head, registrar, broughtAt, mtimeMs, fingerprint: await fingerprintOf(path) }
     }),
   )
   // An earlier release also stored files of keys that are no registrars.
-  return files.filter(({ registrar }) => registrars.includes(registrar))
+  return files.filter(({ registrar }) => registrars.includes(registrar)).sort((a, b) => a.mtimeMs - b.mtimeMs)
+}
+
+/**
+ * Counts the files. If that does not give the accepted rolls, it looks for the files that do: with each file of one
+ * desk in turn, or with none of that desk. Clerks with the same files try them in the same order.
+ */
+async function countAll(
+  folder: ElectionFolder,
+  stored: readonly Stored[],
+  expected: Expected,
+  desk: Desk,
+): Promise<Counted & Required<Pick<Counted, 'files'>>> {
+  const { accepted, registrars } = expected
+  const { counting, leftOut } = await chooseFiles(stored)
+  const sorted = stored.toSorted((a, b) =>
+    a.registrar + a.fingerprint < b.registrar + b.fingerprint ? -1 : 1,
+  )
+  const without = (key: string): readonly Stored[] => counting.filter(({ registrar }) => registrar !== key)
+  const choices = [
+    ...sorted.filter((one) => !counting.includes(one)).map((one) => [...without(one.registrar), one]),
+    ...counting.map(({ registrar }) => without(registrar)),
+  ]
+  const outOf = (used: readonly Stored[]): readonly string[] =>
+    leftOut.map(({ registrar }) => registrar).filter((key) => !used.some((one) => one.registrar === key))
+  const rated = async (counted: Counted, used: readonly Stored[]) => {
+    const matches = (await matchingRolls(folder, counted, accepted)).length
+    return { counted, used, matches }
+  }
+  const tried = async (used: readonly Stored[]) =>
+    rated(await count(folder, used, outOf(used), expected, desk), used)
+  let best = await tried(counting)
+  for (const used of choices) {
+    if (best.matches === accepted.size) break
+    // Without the other files, a false one can name a column that the list lacks.
+    const next = await tried(used).catch((error: unknown) => {
+      if (error instanceof OfficeError && error.code === 'column-missing') return best
+      throw error
+    })
+    if (next.matches > best.matches) best = next
+  }
+  // No further file takes away the register of an accepted roll.
+  const before = await fileOf(folder).read()
+  const wasUsed = (one: Stored): boolean =>
+    before.files?.some(({ fingerprint, isUsed }) => isUsed && fingerprint === one.fingerprint) === true
+  const earlier = await rated(before, stored.filter(wasUsed))
+  const { counted, used, matches } = earlier.matches > best.matches ? earlier : best
+  const files = sorted.map((one) => {
+    const { path, registrar, fingerprint } = one
+    return { name: basename(path), registrar, fingerprint, isUsed: used.includes(one) }
+  })
+  const brought = Object.fromEntries(
+    registrars.flatMap((key) =>
+      stored.filter((one) => one.registrar === key).map((one) => [key, one.broughtAt]),
+    ),
+  )
+  return { ...counted, ...(matches > 0 && { standing: 'agreed' }), files, brought, leftOut: outOf(used) }
 }
 
 async function count(
   folder: ElectionFolder,
   files: readonly Stored[],
+  leftOut: readonly string[],
   { voters, registrars, registrarName }: Expected,
   desk: Desk,
 ): Promise<Counted> {
   const all = files.map((one) => ({ ...one, at: exportTime(one.head, one.broughtAt) }))
-  const brought = Object.fromEntries(all.map(({ registrar, broughtAt }) => [registrar, broughtAt]))
   const undated = all.filter(({ head }) => head.exportedAt === undefined).map(({ registrar }) => registrar)
-  const empty = COUNTED.parse({ version: 1, brought, undated, eligible: voters.voters })
+  const empty = COUNTED.parse({ version: 1, undated, eligible: voters.voters })
   const agreeing = agreeingFiles(all)
   const terms = agreeing[0]?.head.terms
-  if (terms === undefined)
-    return { ...empty, standing: 'differing', awaited: registrars.filter((key) => !(key in brought)) }
+  if (terms === undefined) {
+    const given = [...leftOut, ...all.map(({ registrar }) => registrar)]
+    const awaited = registrars.filter((key) => !given.includes(key))
+    return { ...empty, standing: all.length === 0 ? 'few' : 'differing', awaited }
+  }
   const lists = `lists-${randomUUID()}`
   const out = join(folderOf(folder), lists)
   const options = {
@@ -219,7 +214,7 @@ async function count(
   })
   return {
     ...empty,
-    ...standingOf({ all, agreeing, terms }, registrars),
+    ...standingOf({ all, agreeing, terms, leftOut }, registrars),
     lists,
     isExchange: terms.exchanges.length > 0,
     closesAt: calendarTime(Math.max(0, terms.closesAt)),
@@ -250,28 +245,11 @@ async function keepCount(folder: ElectionFolder, counted: Counted): Promise<Coun
   return counted
 }
 
-/** The path of a list to sign. */
-export function rollPath(
-  folder: ElectionFolder,
-  { lists, isExchange }: Counted,
-  { election }: MadeRoll,
-): string {
-  return join(folderOf(folder), lists, ...(isExchange ? [election] : []), 'roll.json')
-}
-
-/** The path of the register beside a list to sign: who has which entry. */
-export function registerPath(folder: ElectionFolder, counted: Counted, roll: MadeRoll): string {
-  return join(dirname(rollPath(folder, counted, roll)), 'register.csv')
-}
-
-/** The parts of the path of the list of people who have not enrolled, below the folder of the desk. */
-export function missingPath({ uuid, path }: ElectionFolder, { lists }: Counted): readonly string[] {
-  return ['elections', uuid, basename(folderOf({ path } as ElectionFolder)), lists, 'missing.csv']
-}
-
 /** Puts the list and the register where the desk looks for those of voting codes, so that voters on paper can be struck off. */
 export async function keepRoll(folder: ElectionFolder, counted: Counted): Promise<void> {
-  if ((await folder.roll()) !== undefined || counted.isExchange) return
+  if (counted.isExchange || (await codesIn(folder.credentials)).length > 0) return
+  // The clerk can have signed another list before.
+  await rm(folder.credentials, { recursive: true, force: true })
   const from = join(folderOf(folder), counted.lists)
   await createDirectory(folder.credentials, 'file-exists', async (out) => {
     await mkdir(out, { recursive: true })

@@ -29,19 +29,11 @@ import { isPassphrase, keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { namesText } from '../names.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
-import { tasksOf } from '../tasks/index.ts'
+import { acceptedRolls, enrolledIn } from '../tasks/enrolment.ts'
 import { dateText, timeText } from '../times.ts'
-import {
-  bringEvidence,
-  type Counted,
-  confirmCount,
-  countAgain,
-  countedIn,
-  type Expected,
-  keepRoll,
-  missingPath,
-  rollPath,
-} from './evidence.ts'
+import { agreementOf, filesHtml, otherListHtml } from './agreement.ts'
+import { type Counted, countedIn, missingPath, rollPath } from './counted.ts'
+import { bringEvidence, confirmCount, countAgain, type Expected, keepRoll } from './evidence.ts'
 
 export const enrolmentPage: Page = {
   path: 'enrolment',
@@ -63,7 +55,7 @@ export const missingPage: Page = {
 
 async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
   const { texts, now } = visit
-  const { uuid, situation, journal, folder, reading } = election
+  const { uuid, journal, folder, reading } = election
   const t = texts.enrolment
   const back = [linkTo('election', { election: uuid }), texts.draft.toTasks] as const
   const common = { title: t.title, back, mistakes }
@@ -72,25 +64,31 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
     return { ...common, body: html`<p class="panel">${texts.elections.obstacles[obstacle]}</p>` }
   }
   const counted = await countedIn(folder)
-  const task = tasksOf(situation).find(({ id }) => id === 'enrolment')
-  const isSigned = task !== undefined && task.state !== 'todo'
+  const agreement = counted && (await agreementOf(election, counted))
   return {
     ...common,
     body: html`${workReport(visit, linkTo('enrolment', { election: uuid }))}
 ${counted === undefined ? undefined : countedHtml(visit, election, counted)}
-${isSigned ? html`<p class="panel">${t.signed}</p>` : undefined}
-${counted !== undefined && !isSigned ? signing(visit, election, counted, mistakes) : undefined}
+${await otherListHtml(visit, election)}
+${agreement?.isSigned ? html`<p class="panel">${t.signed}</p>` : undefined}
+${counted && agreement && filesHtml(visit, election, counted, agreement)}
+${counted && agreement?.isToSign ? signing(visit, election, counted, mistakes) : undefined}
 ${
-  isSigned
+  !takesFiles(election)
     ? undefined
     : fileForm(
         'enrolment',
-        html`<h2>${t.bringTitle}</h2><p>${t.story}</p>${hidden('election', uuid)}
+        html`<h2 id="bring">${t.bringTitle}</h2><p>${t.story}</p>${hidden('election', uuid)}
 ${field({ name: 'evidence', label: t.file, hint: t.fileHint, type: 'file' }, mistakes)}
 ${actions(button(t.bring, 'bring', counted !== undefined && now > counted.closesAt ? 'secondary' : undefined))}`,
       )
 }`,
   }
+}
+
+/** Files can be brought after a list is accepted, too: its register is needed for voters on paper. */
+function takesFiles({ reading }: ElectionVisit): boolean {
+  return ['draft', 'frozen', 'open'].includes(reading.value?.record.phase ?? '')
 }
 
 /** How many have enrolled, and whom to remind. */
@@ -101,6 +99,7 @@ function countedHtml(
 ): Html {
   const t = texts.enrolment
   const { enrolled, eligible, desks, at, closesAt, faults, hasMissing } = counted
+  if (counted.standing === 'few' && desks.length === 0) return html``
   if (counted.standing === 'differing') return html`<p class="panel">${texts.errors['terms-differ']}</p>`
   const until = dateText(texts, closesAt)
   const isOpen = now < closesAt
@@ -119,7 +118,9 @@ function faultList(faults: readonly string[]): Html {
 
 function expectedOf({ reading, situation }: ElectionVisit, voters: StoredList): Expected {
   const registrars = reading.value!.record.draft.registrars.map(toHex)
-  return { voters, registrars, registrarName: (key) => situation.nameOf(fromHex(key)!) }
+  const registrarName = (key: string): string => situation.nameOf(fromHex(key)!)
+  const isPublished = enrolledIn(situation).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
+  return { voters, registrars, registrarName, accepted: acceptedRolls(situation), isPublished }
 }
 
 /** Whether the clerk must confirm that no more files will come. */
@@ -167,14 +168,14 @@ ${actions(button(t.sign, 'sign'))}`,
 
 async function take(visit: Visit, sent: Form): Promise<Answer> {
   const { texts, folder: desk, work, now } = visit
+  // Which files count depends on the rolls that are accepted now.
+  visit.town?.forget(sent.text('election'))
   const election = await visitElection(visit, sent.text('election'))
   if (election === undefined) return unknownElection(visit)
-  const { uuid, folder, journal, situation } = election
+  const { uuid, folder, journal } = election
   const place = linkTo('enrolment', { election: uuid })
   const { voters } = journal
-  const task = tasksOf(situation).find(({ id }) => id === 'enrolment')
-  const isDone = task !== undefined && task.state !== 'todo'
-  if (voters === undefined || election.reading.value === undefined || isDone) return { goTo: place }
+  if (voters === undefined || !takesFiles(election)) return { goTo: place }
   const expected = expectedOf(election, voters)
   if (sent.text('does') !== 'sign') {
     const file = await sent.file('evidence')
@@ -184,6 +185,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   }
   const seen = await countedIn(folder)
   if (seen === undefined || !isSignable(seen, now)) return { goTo: place }
+  if (!(await agreementOf(election, seen)).isToSign) return { goTo: place }
   const isComplete = sent.text('complete') === 'yes'
   if (isDoubtful(election, seen) && !isComplete)
     return screenOf(visit, election, { complete: texts.enrolment.incomplete })

@@ -25,22 +25,26 @@ interface Files {
   /** The files with the terms of most files. */
   readonly agreeing: readonly Brought[]
   readonly terms: Terms
+  /** The keys of the registrars whose desks do not count. `all` has no files of them. */
+  readonly leftOut: readonly string[]
 }
 
 /** Returns the standing, the time that the files of most desks reach, and the registrars whose files are awaited. */
 export function standingOf(
-  { all, agreeing, terms }: Files,
+  { all, agreeing, terms, leftOut }: Files,
   registrars: readonly string[],
 ): { readonly standing: Standing; readonly at: number; readonly awaited: readonly string[] } {
   // Each desk has one client id at the provider.
-  const desks = Math.max(all.length, Math.min(terms.audiences.length, registrars.length))
+  const desks = Math.max(all.length, Math.min(terms.audiences.length, registrars.length) - leftOut.length)
   const times = agreeing.map(({ at }) => at).sort((a, b) => b - a)
   const at = times[Math.floor(desks / 2)]
   // A file from before the end can lack entries. One with other terms can be from before the settings were changed.
   const end = finalFrom(terms)
   const isOver = times[0]! >= end
   const settled = all.filter((one) => one.at >= end || !isOver)
-  const awaited = registrars.filter((key) => !settled.some(({ registrar }) => registrar === key))
+  const awaited = registrars.filter(
+    (key) => !leftOut.includes(key) && !settled.some(({ registrar }) => registrar === key),
+  )
   if (at === undefined) return { standing: 'few', at: times[0]!, awaited }
   const isSure = isOver && awaited.length === 0
   return { standing: isSure ? 'agreed' : 'doubtful', at, awaited }

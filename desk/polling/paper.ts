@@ -3,6 +3,7 @@ import { type ElectionRecord, undecidedStrikes } from '../../ledger/index.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
+import { otherListHtml } from '../enrolment/agreement.ts'
 import type { Form } from '../forms.ts'
 import { actions, attributesOf, button, facts, field, form, hidden } from '../frame/parts.ts'
 import { workingScreen } from '../frame/working.ts'
@@ -94,6 +95,7 @@ ${facts([
 ])}
 <p class="quiet">${t.margin(MARGIN_MINUTES)}</p>
 ${file.sent.length < undecided ? html`<p class="panel">${t.youAreAwaited(undecided)}</p>` : undefined}
+${await otherListHtml(visit, election)}
 ${
   people === undefined
     ? await noRegisterHtml(visit, election, record)

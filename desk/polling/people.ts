@@ -9,8 +9,8 @@ import { registersIn } from '../../office/voters/forget.ts'
 import { type Registered, readRegister } from '../../office/voters/register.ts'
 import { readVoterList, type Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import { countedIn, registerPath } from '../enrolment/evidence.ts'
-import { heldExchanges } from '../tasks/enrolment.ts'
+import { countedIn, matchingRolls, registerPath } from '../enrolment/counted.ts'
+import { acceptedRolls } from '../tasks/enrolment.ts'
 import { keptRegister } from '../voters/kept-register.ts'
 import type { RegisteredVoter } from './search.ts'
 
@@ -48,7 +48,8 @@ async function peopleIn(
  * when it signed the roll.
  *
  * If the roll comes from an exchange, these are the people on the registers of the exchanges that were held, and
- * their `credential` is a ticket: nobody knows with which credential they vote.
+ * their `credential` is a ticket: nobody knows with which credential they vote. A register counts only if its
+ * exchange has accepted the roll beside it.
  */
 export async function paperPeopleOf(
   election: ElectionVisit,
@@ -56,10 +57,9 @@ export async function paperPeopleOf(
   const own = await peopleIn(election, (await registerOf(election)) ?? (await keptRegister(election)))
   const counted = own === undefined ? await countedIn(election.folder) : undefined
   if (counted?.isExchange !== true) return own
-  const held = new Set(heldExchanges(election.situation).map(({ record }) => record.draft.uuid))
-  const registers = counted.rolls
-    .filter((roll) => held.has(roll.election))
-    .map((roll) => ({ ...roll, path: registerPath(election.folder, counted, roll) }))
+  const registers = (await matchingRolls(election.folder, counted, acceptedRolls(election.situation))).map(
+    (roll) => ({ ...roll, path: registerPath(election.folder, counted, roll) }),
+  )
   const found = await Promise.all(registers.map(({ path }) => exists(path)))
   const all = await Promise.all(
     registers

@@ -1,5 +1,5 @@
 /** The tasks of an election whose voters log in. If there is an exchange, the list of voters follows from it, and registrars first sign the lists of the exchanges. */
-import { equalBytes } from '../../base/index.ts'
+import { equalBytes, toHex } from '../../base/index.ts'
 import { type ElectionWithCeremony, missingNames } from '../../client/index.ts'
 import { exchangeIn, isReserveOf } from '../../election/any/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
@@ -27,7 +27,24 @@ export function heldExchanges({
       })
       return isAbandoned(first) && reserve !== undefined ? reserve : first
     })
-    .filter(({ record }) => exchangesWithVoters?.includes(record.draft.uuid) !== false)
+    .filter(
+      ({ record }) => record.roll !== undefined || exchangesWithVoters?.includes(record.draft.uuid) !== false,
+    )
+}
+
+/** The elections whose rolls follow from the enrolment: the exchanges that are held, or the election itself. */
+export function enrolledIn(situation: Situation): readonly ElectionRecord[] {
+  const held = heldExchanges(situation).map(({ record }) => record)
+  return held.length > 0 || situation.election === undefined ? held : [situation.election.record]
+}
+
+/** The hashes of their accepted rolls in hexadecimal, by their ids (UUID). */
+export function acceptedRolls(situation: Situation): ReadonlyMap<string, string> {
+  return new Map(
+    enrolledIn(situation).flatMap(({ draft, roll }) =>
+      roll === undefined ? [] : [[draft.uuid, toHex(roll.hash)]],
+    ),
+  )
 }
 
 /** The registrars who have signed the list that most have signed. */
@@ -61,6 +78,10 @@ const enrolment: Rule = (situation) => {
   const { election, files } = situation
   if (election === undefined) return blocked('enrolment', 'not-published')
   if (files.voters === undefined) return blocked('enrolment', 'no-voters')
+  // The clerks must compare their files.
+  const isSplit = ({ roll, rolls }: ElectionRecord): boolean =>
+    roll === undefined && rolls.filter(({ signers }) => signers.length > 0).length > 1
+  if (enrolledIn(situation).some(isSplit)) return todo('enrolment')
   const held = heldExchanges(situation)
   return signing('enrolment', situation, held.length === 0 ? [election] : held)
 }

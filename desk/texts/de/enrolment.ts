@@ -70,6 +70,27 @@ export const ENROLMENT: Texts['enrolment'] = {
     `Wähler im Verzeichnis: ${count}. Alle Registerstellen bekommen aus denselben Dateien dasselbe Verzeichnis. Wenn genug von ihnen es unterschrieben haben, kann niemand es mehr ändern.`,
   sign: 'Verzeichnis unterschreiben und veröffentlichen',
   signed: 'Sie haben dieses Verzeichnis unterschrieben.',
+  filesTitle: 'Ihre Dateien',
+  filesStory:
+    'Rufen Sie vor dem Unterschreiben die anderen Registerstellen an und vergleichen Sie diese ' +
+    'Fingerabdrücke. ' +
+    'Wenn sie abweichen, speichern Sie Ihre Dateien, senden Sie sie einander verschlüsselt und ' +
+    'übernehmen Sie die erhaltenen.',
+  saveFile: 'Diese Datei speichern',
+  unused: 'nicht verwendet',
+  otherSigned: (names) =>
+    `Diese Registerstellen haben ein anderes Verzeichnis unterschrieben: ${names}. ` +
+    'Vergleichen Sie miteinander Ihre Dateien und Wählerlisten. ' +
+    'Wenn sich Ihr Verzeichnis dann ändert, unterschreiben Sie erneut.',
+  leftOut: (names) =>
+    'Diese Anmeldedienste haben nach dem Ende verschiedene Dateien ausgegeben ' +
+    `und zählen deshalb nicht: ${names}. ` +
+    'Senden Sie beide Dateien an die anderen Registerstellen.',
+  otherAccepted:
+    'Die Registerstellen haben ein Verzeichnis angenommen, das sich nicht aus Ihren Dateien ergibt. ' +
+    'Das Programm kann die Namen darin nicht prüfen. ' +
+    'Übernehmen Sie die Dateien einer Registerstelle, die es unterschrieben hat. ' +
+    'Bis dahin können Sie deren Papierwähler ungeprüft übernehmen.',
 
   exchangedTitle: 'Das Verzeichnis nach dem Austausch',
   exchangedStory:

@@ -71,6 +71,22 @@ export const ENROLMENT = {
     `Voters on the list: ${count}. All registrars get the same list from the same files. When enough of them have signed it, nobody can change it.`,
   sign: 'Sign and publish the list',
   signed: 'You have signed this list.',
+  filesTitle: 'Your files',
+  filesStory: ('Before you sign, phone the other registrars and compare these fingerprints. ' +
+    'If they differ, save your files, send them to each other encrypted, and bring those that you get.') as string,
+  saveFile: 'Save this file',
+  unused: 'not used',
+  otherSigned: (names: string): string =>
+    `These registrars have signed a different list: ${names}. ` +
+    'Compare your files with theirs, and your lists of voters. ' +
+    'If your list then changes, sign again.',
+  leftOut: (names: string): string =>
+    `These registrars’ desks gave out different files after the end, so they do not count: ${names}. ` +
+    'Send both files to the other registrars.',
+  otherAccepted: ('The registrars have accepted a list that does not follow from your files. ' +
+    'This desk cannot check the names on it. ' +
+    'Bring the files of a registrar who signed it. ' +
+    'Until then, you can take over their voters on paper without a check.') as string,
 
   exchangedTitle: 'The list after the exchange',
   exchangedStory:

@@ -71,6 +71,25 @@ export const ENROLMENT: Texts['enrolment'] = {
     `Votantes en la lista: ${count}. Con los mismos archivos, todos los responsables obtienen la misma lista. Cuando la hayan firmado suficientes, nadie podrá cambiarla.`,
   sign: 'Firmar la lista y publicarla',
   signed: 'Usted ha firmado esta lista.',
+  filesTitle: 'Sus archivos',
+  filesStory:
+    'Antes de firmar, llame a los demás responsables y compare estas huellas. ' +
+    'Si difieren, guarde sus archivos, intercámbienlos cifrados e incorpore los que reciba.',
+  saveFile: 'Guardar este archivo',
+  unused: 'no se usa',
+  otherSigned: (names) =>
+    `Estos responsables han firmado otra lista: ${names}. ` +
+    'Compare con ellos sus archivos y sus listas de votantes. ' +
+    'Si después cambia su lista, firme de nuevo.',
+  leftOut: (names) =>
+    'Estos servicios de inscripción entregaron archivos distintos tras el final, ' +
+    `así que no cuentan: ${names}. ` +
+    'Envíe ambos archivos a los demás responsables.',
+  otherAccepted:
+    'Los responsables han aceptado una lista que no resulta de sus archivos. ' +
+    'El programa no puede comprobar sus nombres. ' +
+    'Incorpore los archivos de un responsable que la haya firmado. ' +
+    'Mientras tanto, puede incorporar sus votantes en papel sin comprobarlos.',
 
   exchangedTitle: 'La lista después del intercambio',
   exchangedStory:

@@ -71,6 +71,26 @@ export const ENROLMENT: Texts['enrolment'] = {
     `Électeurs sur la liste : ${count}. Avec les mêmes fichiers, tous les responsables obtiennent la même liste. Quand assez d’entre eux l’ont signée, personne ne peut plus la changer.`,
   sign: 'Signer la liste et la publier',
   signed: 'Vous avez signé cette liste.',
+  filesTitle: 'Vos fichiers',
+  filesStory:
+    'Avant de signer, appelez les autres responsables et comparez ces empreintes. ' +
+    'Si elles diffèrent, enregistrez vos fichiers, échangez-les sous forme chiffrée et ' +
+    'apportez ceux que vous recevez.',
+  saveFile: 'Enregistrer ce fichier',
+  unused: 'non utilisé',
+  otherSigned: (names) =>
+    `Ces responsables ont signé une autre liste : ${names}. ` +
+    'Comparez avec eux vos fichiers et vos listes d’électeurs. ' +
+    'Si votre liste change ensuite, signez à nouveau.',
+  leftOut: (names) =>
+    'Ces services d’inscription ont remis des fichiers différents après la fin ' +
+    `et ne comptent donc pas : ${names}. ` +
+    'Envoyez les deux fichiers aux autres responsables.',
+  otherAccepted:
+    'Les responsables ont accepté une liste qui ne découle pas de vos fichiers. ' +
+    'Le programme ne peut pas en vérifier les noms. ' +
+    'Apportez les fichiers d’un responsable qui l’a signée. ' +
+    'En attendant, vous pouvez reprendre ses électeurs sur papier sans vérification.',
 
   exchangedTitle: 'La liste après l’échange',
   exchangedStory:

@@ -149,7 +149,7 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
     withClerk(async ({ evidence, bring }) => {
       const [final, interim] = [await evidence(['ada', 'ben']), await evidence(['ada'])]
       await bring(fileOf(2, final))
-      for (const exportedAt of [Date.now() - DAY_MS / 2, undefined])
+      for (const exportedAt of [Date.now() - 2 * DAY_MS, undefined])
         assert.match(await bring(fileOf(2, interim, { exportedAt })), /newer file.*2 of 3 voters/s)
       assert.doesNotMatch(await bring(fileOf(2, final)), /did not work/)
     }))

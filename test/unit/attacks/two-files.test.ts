@@ -1,0 +1,189 @@
+/** One enrolment desk of three gives the two honest clerks different files. */
+import { strict as assert } from 'node:assert'
+import { createHash } from 'node:crypto'
+import { readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { decodeJwt } from 'jose'
+import { toHex, unwrap, utf8 } from '../../../base/index.ts'
+import { sign } from '../../../crypto/index.ts'
+import type { ElectionVisit } from '../../../desk/elections/situation.ts'
+import { ElectionFolder } from '../../../desk/folder/election.ts'
+import { paperPeopleOf } from '../../../desk/polling/people.ts'
+import { exchangeIn } from '../../../election/any/index.ts'
+import { type Merged, mergeEvidence } from '../../../enrolment/merge.ts'
+import { electionCeremony, elections, preparedElection, splitRoll, withStep } from '../../../ledger/index.ts'
+import { readVoterList } from '../../../office/index.ts'
+import { atADesk, PASSPHRASE } from '../../support/desk.ts'
+import { aDraftAtTheDesk, WRITTEN } from '../../support/desk-drafts.ts'
+import { someEvidence } from '../../support/desk-evidence.ts'
+import { aDeskKey } from '../../support/enrolment-desk.ts'
+import * as ledger from '../../support/ledger-builders.ts'
+import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+
+const LIST = 'Name;Email\nAda;ada@x.example\nBen;ben@x.example\nCy;cy@x.example\n'
+const [ADA, BEN, CY] = ['ada@x.example', 'ben@x.example', 'cy@x.example'] as const
+const CLOSES_AT = 1_700_000_000_000
+const FINAL = CLOSES_AT + 3_600_000
+
+/** Makes the file of a registrar's desk with some of the entries of `all`. */
+function fileOf(all: Uint8Array, number: number, people: readonly string[], exportedAt = FINAL): Buffer {
+  const [first, ...lines] = Buffer.from(all).toString().trim().split('\n').slice(0, -1)
+  const entries = lines.filter((line) =>
+    people.includes(String(decodeJwt(JSON.parse(line).entry.token).email)),
+  )
+  const head = JSON.parse(first!)
+  const registrar = `registrar ${number}`
+  const terms = { ...head.terms, audiences: ['desk', 'second', 'third'] }
+  const { privateKey, ...key } = aDeskKey(terms.network, terms.election, ledger.privateKeyOf(registrar), 9e12)
+  const text = `${[JSON.stringify({ ...head, key, registrar, terms, exportedAt }), ...entries].join('\n')}\n`
+  const hash = createHash('sha256').update(text).digest('hex')
+  const signature = toHex(sign(utf8(`psephos/enrolment-evidence/1|${hash}`), privateKey))
+  return Buffer.from(`${text}${JSON.stringify({ entries: entries.length, signature })}\n`)
+}
+
+function merge(files: readonly Uint8Array[]): Promise<Merged> {
+  return inTemporaryDirectory(async (directory) => {
+    const paths = files.map((_, i) => join(directory, `${i}`))
+    await Promise.all(paths.map((path, i) => writeFile(path, files[i]!)))
+    return mergeEvidence(paths, unwrap(readVoterList(utf8(LIST))))
+  })
+}
+
+interface Clerk {
+  readonly honest: readonly Buffer[]
+  readonly path: string
+  third(people: readonly string[], exportedAt?: number): Buffer
+  open(page?: string): Promise<{ readonly text: string; readonly bytes: Uint8Array }>
+  bring(...files: readonly Uint8Array[]): Promise<string>
+  sign(): Promise<string>
+  /** Other registrars sign the roll that follows from these files. The first one publishes it. */
+  othersSign(files: readonly Uint8Array[], ...registrars: readonly string[]): Promise<void>
+  accepted(): number | undefined
+  paperPeople(): Promise<readonly string[] | undefined>
+}
+
+function withClerk(access: 'log-in' | 'hidden', use: (clerk: Clerk) => Promise<void>): Promise<void> {
+  return atADesk(
+    async ({ browser, chain, folder }) => {
+      const election = await aDraftAtTheDesk(browser, { access })
+      await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+      const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(LIST) })
+      const seen = /name="seen" value="(\w+)"/.exec(page.text)![1]!
+      await browser.send('voters', { election, does: 'take', seen })
+      const record = (id: string) => ledger.recordOf(chain, id)
+      const drafts = elections(chain.state).flatMap(({ draft }) => (exchangeIn(draft.questions) ? draft : []))
+      for (const draft of drafts)
+        ledger.extend(chain, ledger.aPreparation(chain.networkId, draft, ledger.aRoll(1)).keys)
+      const json = drafts.map(
+        ({ uuid }) => preparedElection(record(uuid), electionCeremony(chain.state, uuid)!)!.json,
+      )
+      const place = { network: toHex(chain.networkId), election }
+      const all = await someEvidence(place, ['ada', 'ben', 'cy'], CLOSES_AT, 'registrar 1', json)
+      const uuid = drafts.find(({ questions }) => !exchangeIn(questions)!.isReserve)?.uuid ?? election
+      const path = join(folder, 'elections', election)
+      const send = (name: string, body: Parameters<typeof withStep>[1]) =>
+        ledger.extend(chain, [ledger.signed(chain.networkId, withStep(record(uuid), body), name)])
+      await use({
+        path,
+        honest: [1, 2].map((number) => fileOf(all, number, [ADA])),
+        third: (people, exportedAt) => fileOf(all, 3, people, exportedAt),
+        open: (address = `enrolment?election=${election}`) => browser.open(address),
+        bring: async (...files) => {
+          let text = ''
+          for (const evidence of files)
+            text = (await browser.send('enrolment', { election, does: 'bring', evidence })).text
+          return text
+        },
+        sign: async () =>
+          (await browser.send('enrolment', { election, does: 'sign', passphrase: PASSPHRASE })).text,
+        othersSign: async (files, ...names) => {
+          const entries = (await merge(files)).rolls
+            .get(uuid)!
+            .map(({ credential }) => ({ credential, weight: 1n }))
+          const chunk = splitRoll(uuid, ledger.keyOf(names[0]!), entries, false)[0]!
+          send(names[0]!, chunk)
+          for (const name of names)
+            send(name, {
+              kind: 'rollSignature',
+              uuid,
+              registrar: ledger.keyOf(name),
+              rollHash: chunk.rollHash,
+            })
+        },
+        accepted: () => record(uuid).roll?.voters,
+        paperPeople: async () => {
+          const exchanges = drafts.map((draft) => ({ record: record(draft.uuid) }))
+          const situation = { election: { record: record(election) }, exchanges, files: {} }
+          const own: unknown = Object.create(ElectionFolder.prototype, { path: { value: path } })
+          const visit = { uuid: election, folder: own, situation } as unknown as ElectionVisit
+          return (await paperPeopleOf(visit))?.map(({ name }) => name)
+        },
+      })
+    },
+    { protocolVersion: 4, registrars: 3 },
+  )
+}
+
+describe('two different files of one enrolment desk', () => {
+  let all: Uint8Array
+  before(async () => {
+    all = await someEvidence(
+      { network: '0'.repeat(64), election: '7FqVBv4GmPyxYr' },
+      ['ada', 'ben', 'cy'],
+      CLOSES_AT,
+    )
+  })
+
+  it('leave that desk out of the roll, in any order', async () => {
+    const files = [fileOf(all, 1, [ADA]), fileOf(all, 2, [ADA]), fileOf(all, 3, [BEN]), fileOf(all, 3, [CY])]
+    const merged = await merge(files)
+    assert.deepEqual([merged.enrolled, merged.desks.length], [1, 2])
+    assert.equal(merged.faults.find(({ code }) => code === 'files-differ')?.desk, 'registrar 3')
+    assert.deepEqual(await merge(files.toReversed()), merged)
+  })
+
+  it('do not put out an honest desk that exported early or twice, or whose file is forged', async () => {
+    const own = fileOf(all, 1, [ADA, BEN])
+    const files = [own, fileOf(all, 1, [ADA], CLOSES_AT), fileOf(all, 1, [ADA, BEN], FINAL + 1)]
+    assert.equal((await merge([...files, fileOf(all, 2, [ADA])])).enrolled, 2)
+    const forged = Buffer.from(own.toString().replace(/\n.*\n/, '\n'))
+    await assert.rejects(merge([own, forged, fileOf(all, 2, [ADA])]), { code: 'evidence-invalid' })
+  })
+
+  it('do not stop a clerk who has signed from reaching the roll of the other one', () =>
+    withClerk('log-in', async ({ honest, third, bring, sign, othersSign, open, accepted, path }) => {
+      const [own, other] = [third([BEN, CY], FINAL + 1), third([BEN])]
+      await bring(...honest, own)
+      assert.doesNotMatch(await sign(), /different list|Sign and publish/)
+      await othersSign([...honest, own, other], 'registrar 2')
+      const page = await bring(honest[0]!)
+      assert.match(page, /signed a different list: registrar 2/)
+      const links = [...page.matchAll(/href="(evidence\?[^"]+)"/g)].map(([, to]) => to!.replace('&amp;', '&'))
+      const saved = await Promise.all(links.map(async (link) => toHex((await open(link)).bytes)))
+      assert.deepEqual(saved.sort(), [...honest, own].map(toHex).sort())
+      assert.match(await bring(other), /1 of 3 voters.*do not count: registrar 3/s)
+      await sign()
+      assert.equal(accepted(), 1)
+      const kept = Object.create(ElectionFolder.prototype, { path: { value: path } }) as ElectionFolder
+      assert.doesNotMatch(await readFile(join(kept.credentials, 'register.csv'), 'utf8'), /Ben/)
+    }))
+
+  it('do not let the file of one desk alone give the names of an accepted roll', () =>
+    withClerk('hidden', async ({ honest, third, bring, othersSign, paperPeople }) => {
+      await othersSign(honest, 'registrar 2', 'registrar 3')
+      await bring(third([ADA]))
+      assert.equal(await paperPeople(), undefined)
+    }))
+
+  it('do not make a clerk use a register of an exchange that accepted another roll', () =>
+    withClerk('hidden', async ({ honest, third, bring, othersSign, paperPeople }) => {
+      const other = third([CY])
+      await othersSign([...honest, other], 'registrar 2', 'registrar 3')
+      assert.match(await bring(...honest, third([BEN], FINAL + 1)), /accepted a list that does not follow/)
+      assert.equal(await paperPeople(), undefined)
+      assert.doesNotMatch(await bring(other), /accepted a list that does not follow/)
+      assert.deepEqual(await paperPeople(), ['Ada', 'Cy'])
+      await bring(third([BEN, CY], FINAL + 2))
+      assert.deepEqual(await paperPeople(), ['Ada', 'Cy'])
+    }))
+})

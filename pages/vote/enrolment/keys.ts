@@ -33,7 +33,9 @@ export interface Key {
   readonly desks: readonly string[]
   /** The desk at which the voter went to log in last. */
   readonly desk?: string | undefined
-  /** After a log-in at `desk`, the desks on these hosts refused the entry. */
+  /** The desks at which a log-in led to no entry, or that did not store what most desks stored; the latest last. */
+  readonly tried?: readonly string[] | undefined
+  /** The desks on these hosts have refused an entry that most desks stored, last after a log-in at `desk`. */
   readonly contested?: { readonly desk: string; readonly hosts: readonly string[] } | undefined
   /** Whether the entry was sent. Older pages did not say it. */
   readonly isSpent?: boolean | undefined
@@ -106,7 +108,7 @@ function isKey(value: unknown): value is Key {
     typeof key.hidesWhoVotes === 'boolean' &&
     [key.contact, key.desk].every((text) => text === undefined || typeof text === 'string') &&
     [key.desks, key.receipts].every(Array.isArray) &&
-    (key.unconfirmed === undefined || Array.isArray(key.unconfirmed)) &&
+    [key.unconfirmed, key.tried].every((list) => list === undefined || Array.isArray(list)) &&
     (key.contested === undefined || Array.isArray((key.contested as Key['contested'] | null)?.hosts)) &&
     (key.letter === undefined || Array.isArray((key.letter as Partial<UsedLetter> | null)?.earlier))
   )

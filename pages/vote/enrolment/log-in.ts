@@ -36,8 +36,8 @@ export async function askDesks(state: State): Promise<void> {
   )
   const own = chooseDesk(
     answers.filter(({ notice }) => notice === undefined || notice.election === election.uuid),
-    keyOf(state)?.desk,
-    { contested: keyOf(state)?.contested, lot: crypto.getRandomValues(new Uint32Array(1))[0]! },
+    triedWith(keyOf(state)),
+    crypto.getRandomValues(new Uint32Array(1))[0]!,
   )
   if (own !== undefined) state.desks = own
   // A desk that does not answer could be the one of this election.
@@ -51,33 +51,30 @@ export async function askDesks(state: State): Promise<void> {
   news(state)
 }
 
-interface Turn {
-  readonly contested?: Key['contested']
-  /** A random whole number. */
-  readonly lot?: number
-}
-
 /**
- * Chooses where the voter logs in, so that one desk can neither keep the voter out nor draw all voters: first at a
- * random open desk, and then each time at the next one. A desk loses that turn if it has refused what most desks
- * stored. The entry goes to all these desks of the site, also to those without a notice, and to no address that only a
- * desk names.
+ * Chooses where the voter logs in, so that one desk can neither keep the voter out nor draw all voters: by `lot`, a
+ * random whole number, among the open desks that are not `tried`, or else the one that was tried longest ago. The
+ * entry goes to all these desks of the site, also to those without a notice, and to no address that only a desk names.
+ *
+ * Each address counts, whatever registrar its notice names: a desk can copy the signed key from another's notice.
  */
 export function chooseDesk(
   desks: readonly { readonly address: string; readonly notice: DeskNotice | undefined }[],
-  last: string | undefined,
-  { contested, lot = 0 }: Turn = {},
+  tried: readonly string[] = [],
+  lot = 0,
 ): Extract<Desks, { kind: 'there' }> | undefined {
-  // The turn follows the site's list, so that a desk cannot set it back by hiding its notice.
-  const from = desks.findIndex(({ address }) => address === last) + 1
-  const inTurn = [...desks.slice(from), ...desks.slice(0, from)]
-  const there = inTurn.flatMap(({ address, notice }) => (notice === undefined ? [] : [{ address, notice }]))
+  const there = desks.flatMap(({ address, notice }) => (notice === undefined ? [] : [{ address, notice }]))
   const open = there.filter(({ notice }) => isOpen(notice))
-  const refusing = contested !== undefined && contested.desk === last ? contested.hosts : []
-  const hasRefused = (address: string): boolean => refusing.some((host) => host === new URL(address).host)
-  const other = open.find(({ address }) => address !== last && !hasRefused(address))
-  const next = (from === 0 ? open[lot % open.length] : other) ?? open[0] ?? there[0]
+  const untried = open.filter(({ address }) => !tried.includes(address))
+  const [oldest] = open.sort((a, b) => tried.indexOf(a.address) - tried.indexOf(b.address))
+  const next = untried[lot % untried.length] ?? oldest ?? there[0]
   return next && { kind: 'there', ...next, all: desks.map(({ address }) => address) }
+}
+
+/** The desks that have had their turn, each once, with `latest` at the end. Older pages stored only the last one. */
+function triedWith(key: Key | undefined, latest: readonly string[] = []): readonly string[] {
+  const all = [...(key?.tried ?? (key?.desk === undefined ? [] : [key.desk])), ...latest]
+  return all.filter((desk, place) => all.lastIndexOf(desk) === place)
 }
 
 /** Whether voters can log in now, by the clock of the device. */
@@ -104,7 +101,8 @@ export async function leave(state: State): Promise<boolean> {
   const sent = before === undefined ? [] : sentKeys(before)
   const unconfirmed = sent.length === 0 ? undefined : sent
   const contested = before?.contested
-  if (!keys.keep({ ...key, contested, unconfirmed, isSpent: false, desk, desks: all })) return false
+  const tried = triedWith(before, [desk])
+  if (!keys.keep({ ...key, contested, tried, unconfirmed, isSpent: false, desk, desks: all })) return false
   // The browser can bring this page back from its history.
   state.prepared = undefined
   const returnTo = location.origin + location.pathname + location.search
@@ -252,26 +250,29 @@ const GRAVEST_FIRST: readonly DeskFailure['code'][] = [
 ]
 
 /**
- * Whether the voter is enrolled: most desks have stored the entry, and no doubt is left. A desk that refuses after
- * log-ins at two different desks is ignored, or it could keep the voter out.
+ * Whether the voter is enrolled: most desks have stored the entry, and no doubt is left. Refusals could keep the voter
+ * out, so after a log-in at a second desk they are ignored. If that desk has refused before, it may have drawn the
+ * voter there, and only the refusals of desks that have refused before are ignored.
  */
 function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: readonly string[]): boolean {
-  const ignored = contested !== undefined && contested.desk !== desk ? contested.hosts : []
-  return handed.hasMajority && doubting.every((host) => ignored.includes(host))
+  if (!handed.hasMajority) return false
+  if (contested === undefined || contested.desk === desk) return doubting.length === 0
+  const hasRefused = (host: string): boolean => contested.hosts.includes(host)
+  return !hasRefused(new URL(desk).host) || doubting.every(hasRefused)
 }
 
 /** The key after a hand-in that has failed. `doubting` has the hosts of the desks whose refusals leave it in doubt. */
 function spent(key: Key, handed: HandedIn, doubting: readonly string[]): Key {
-  const { nonce, desk = '', unconfirmed = [] } = key
-  const { receipts, hasMajority } = handed
+  const { nonce, desk = '', unconfirmed = [], contested } = key
+  const { receipts, refusals, hasMajority } = handed
   if (receipts.length === 0) return key
   const earlier = unconfirmed.filter((one) => one.nonce !== nonce)
-  return {
-    ...key,
-    unconfirmed: sentKeys({ ...key, receipts, unconfirmed: earlier }),
-    // If most desks refuse, the log-in was bad, and their refusals say nothing against them.
-    contested: hasMajority ? { desk, hosts: doubting } : key.contested,
-  }
+  const kept = { ...key, unconfirmed: sentKeys({ ...key, receipts, unconfirmed: earlier }) }
+  // If most desks refuse, the log-in was bad, and their refusals say nothing against them.
+  if (!hasMajority) return kept
+  const hosts = [...new Set([...(contested?.hosts ?? []), ...doubting])]
+  const tried = triedWith(key, [...refusals.map((one) => one.desk), desk])
+  return { ...kept, contested: { desk, hosts }, tried }
 }
 
 interface Reason {

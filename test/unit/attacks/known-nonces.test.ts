@@ -56,7 +56,7 @@ describe("the voters' page, on its way to a desk", () => {
   it('has a new nonce after a desk has sent the voter back', async () => {
     await depart()
     await depart()
-    assert.deepEqual(events, ['cheating nonce-1', 'honest nonce-2'])
+    assert.match(events.join(), /^(cheating nonce-1,honest|honest nonce-1,cheating) nonce-2$/)
     assert.equal(keyOf(state)?.unconfirmed, undefined)
   })
 

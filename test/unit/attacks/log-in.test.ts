@@ -58,27 +58,26 @@ describe("the voters' page, when one desk cheats", () => {
       aDesk(B),
       { address: C, notice: undefined },
     ]
-    assert.deepEqual(chooseDesk(desks, undefined)?.all, [A, B, C])
+    assert.deepEqual(chooseDesk(desks)?.all, [A, B, C])
   })
 
   it('logs in at another desk if that one says that it is closed, or if the last log-in went there', () => {
-    assert.equal(chooseDesk([aDesk(A, { closesAt: 1 }), aDesk(B)], undefined)?.address, B)
-    const chosen = [undefined, A, B].map((last) => chooseDesk([aDesk(A), aDesk(B)], last)?.address)
+    assert.equal(chooseDesk([aDesk(A, { closesAt: 1 }), aDesk(B)])?.address, B)
+    const chosen = [[], [A], [A, B]].map((tried) => chooseDesk([aDesk(A), aDesk(B)], tried)?.address)
     assert.deepEqual(chosen, [A, B, A])
   })
 
   it('gives each open desk the same share of first log-ins', () => {
     const firstOf = (desks: Parameters<typeof chooseDesk>[0]): unknown =>
-      [0, 1, 2, 3, 4, 5].map((lot) => chooseDesk(desks, undefined, { lot })?.address)
+      [0, 1, 2, 3, 4, 5].map((lot) => chooseDesk(desks, [], lot)?.address)
     assert.deepEqual(firstOf([aDesk(A), aDesk(B), aDesk(C)]), [A, B, C, A, B, C])
     assert.deepEqual(firstOf([{ address: A, notice: undefined }, aDesk(B), aDesk(C)]), [B, C, B, C, B, C])
   })
 
   it('does not go to a desk because it has refused, unless no other one is open', () => {
-    const contested = { desk: A, hosts: [new URL(B).host] }
-    assert.equal(chooseDesk([aDesk(A), aDesk(B), aDesk(C)], A, { contested })?.address, C)
-    assert.equal(chooseDesk([aDesk(A), aDesk(B), aDesk(C, { closesAt: 1 })], A, { contested })?.address, B)
-    assert.equal(chooseDesk([aDesk(A), aDesk(C), aDesk(B)], C, { contested })?.address, B)
+    assert.equal(chooseDesk([aDesk(A), aDesk(B), aDesk(C)], [B, A])?.address, C)
+    assert.equal(chooseDesk([aDesk(A), aDesk(B), aDesk(C, { closesAt: 1 })], [B, A])?.address, B)
+    assert.equal(chooseDesk([aDesk(A), aDesk(C), aDesk(B)], [B, A, C])?.address, B)
   })
 })
 

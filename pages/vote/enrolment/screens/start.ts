@@ -3,6 +3,7 @@ import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
 import { errorDetails, errorText } from '../../../parts/problem.ts'
 import { writeTime } from '../../../parts/times.ts'
+import { emptyMemory } from '../../visit.ts'
 import type { Key } from '../keys.ts'
 import { askDesks, isOpen, leave } from '../log-in.ts'
 import { type Desks, isEnrolled, keyOf, type State, usableKey } from '../state.ts'
@@ -29,7 +30,8 @@ export function startOf(state: State): readonly Child[] | undefined {
     case 'frozen':
       return isEnrolled(key) ? onRoll(state, key) : withoutKey(state)
     case 'open':
-      return isEnrolled(key) && status !== undefined && !isAdmitted(status) ? onRoll(state, key) : undefined
+      if (!isEnrolled(key) || status === undefined || isAdmitted(status)) return undefined
+      return [...onRoll(state, key), otherCode(state)]
     default:
       return undefined
   }
@@ -45,7 +47,24 @@ export function endOf(state: State): Child {
 const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<State['status']>): boolean =>
   isOnRoll && !isStruckOff
 
+/** A key that cannot vote must not hide the way for a letter: one desk's receipt can be all that is behind it. */
+function otherCode({ visit }: State): HTMLElement {
+  const begin = (): void => {
+    visit.memory = emptyMemory()
+    visit.owner = undefined
+    visit.go({ name: 'code' })
+  }
+  return actions(button(visit.texts().otherCode, begin, { id: 'other-code', class: 'secondary' }))
+}
+
+/** The way for letters depends on the network alone, so it follows whatever the desks say or fail to say. */
 function enrolling(state: State): readonly Child[] | undefined {
+  const said = ofDesks(state)
+  if (said === undefined) return state.letters && lettersOf(state)
+  return [...said, letterInstead(state, () => lettersOf(state))]
+}
+
+function ofDesks(state: State): readonly Child[] | undefined {
   const { desks, visit } = state
   const texts = state.texts()
   const common = visit.texts()
@@ -64,7 +83,6 @@ function enrolling(state: State): readonly Child[] | undefined {
         lead(texts.away),
         paragraph(texts.awayHelp),
         actions(button(texts.tryAgain, () => askDesks(state), { id: 'ask' })),
-        letterInstead(state),
       ]
     case 'there': {
       const { opensAt, closesAt } = desks.notice
@@ -111,21 +129,19 @@ function logIn(
     notice.contact !== undefined && element('p', {}, texts.contact, ': ', foreign(notice.contact)),
     element('details', {}, element('summary', {}, texts.lostDevice), paragraph(texts.lostDeviceHelp)),
     remains(state, { hides }),
-    letterInstead(state),
   ]
 }
 
 /** For the few voters with letters among those who log in. */
-function letterInstead(state: State): Child {
-  const { letters, texts } = state
-  if (letters?.kind !== 'early' && letters?.kind !== 'open') return undefined
-  return element('details', {}, element('summary', {}, texts().haveLetter), ...lettersOf(state))
+function letterInstead({ letters, texts }: State, content: () => readonly Child[]): Child {
+  if (letters === undefined || !['early', 'open', 'unknown'].includes(letters.kind)) return undefined
+  return element('details', {}, element('summary', {}, texts().haveLetter), ...content())
 }
 
 /** For voters without a key on this device after enrolment has ended. */
 function over(state: State): readonly Child[] {
   const { overHelp, overLost } = state.texts()
-  return [paragraph(overHelp), paragraph(overLost), letterInstead(state)]
+  return [paragraph(overHelp), paragraph(overLost)]
 }
 
 function withoutKey(state: State): readonly Child[] | undefined {
@@ -153,6 +169,11 @@ function enrolled(state: State, key: Key): readonly Child[] {
       : [panel(texts.void, texts.letterVoidKey), ...lettersOf(state)]
   if (letter !== undefined && letter.receipt === undefined)
     return [panel(texts.notExchanged, texts.exchangeAgain), ...lettersOf(state)]
+  // A device keeps one key for an election, so the key of a letter would overwrite this one.
+  const makeRoom = (): readonly Child[] => [
+    element('p', {}, element('strong', {}, texts.onlyCopy)),
+    element('p', {}, removal(state)),
+  ]
   return [
     lead(texts.somebodyEnrolled),
     paragraph(texts.ifYou(writeTime(visit.language(), election.opensAt))),
@@ -166,9 +187,9 @@ function enrolled(state: State, key: Key): readonly Child[] {
       { open: exchange !== undefined && visit.memory.isFromLink },
       element('summary', {}, texts.notYou),
       paragraph(texts.notYouHelp),
-      element('p', {}, element('strong', {}, texts.onlyCopy)),
-      element('p', {}, removal(state)),
+      ...makeRoom(),
     ),
+    letter === undefined && letterInstead(state, makeRoom),
   ]
 }
 

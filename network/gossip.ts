@@ -12,7 +12,7 @@ import {
   gossipsub,
   TopicValidatorResult,
 } from '@chainsafe/libp2p-gossipsub'
-import { fromHex, sha256HexOf, utf8 } from '../base/index.ts'
+import { fromHex, sha256HexOf, toHex, utf8 } from '../base/index.ts'
 import { createDeadline } from './deadline.ts'
 import { type Opening, separateOpenings } from './gossip-openings.ts'
 import { hearKeptCopies, type Receiving } from './kept-copies.ts'
@@ -34,6 +34,13 @@ import { type Sending, sendVotesFirst } from './votes-first.ts'
 export function messageId(topic: string, payload: Uint8Array): Uint8Array {
   // The zero byte marks the end of the topic's name, which contains none.
   return fromHex(sha256HexOf([utf8(`${topic}\0`), payload]))!
+}
+
+const ID_BYTES = 32
+
+/** Returns the key of an id in gossipsub's tables. A peer can name ids of megabytes, which take seconds to encode. */
+function idText(id: Uint8Array): string {
+  return id.length === ID_BYTES ? toHex(id) : ''
 }
 
 /** The ids of large messages, which are needed again for each peer that they may be forwarded to. */
@@ -108,6 +115,7 @@ function gossipOptions(
   return {
     globalSignaturePolicy: 'StrictNoSign',
     msgIdFn: ({ topic, data }) => rememberedId(topic, data),
+    msgIdToStrFn: idText,
     allowedTopics: topics,
     asyncValidation: true,
     fallbackToFloodsub: false,

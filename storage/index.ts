@@ -1,4 +1,6 @@
 /** The Database port with its LevelDB adapter, the chain store, the journal and the last-signed record. */
+
+export { Turns } from '../base/index.ts'
 export { openChainStore, storedHeight } from './chain-store.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { copyAside, moveAside, syncDirectory, systemFiles } from './files.ts'
@@ -26,7 +28,6 @@ export {
 export { memoryFiles } from './memory-files.ts'
 export type { Upgrade } from './migrations.ts'
 export { type DataKind, sizeOfHeights, sizesByKind } from './sizes.ts'
-export { Turns } from './turns.ts'
 export type {
   ChainStore,
   Database,

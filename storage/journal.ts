@@ -7,7 +7,7 @@
  * after it was written completely, it looks like a frame that a power cut tore, and is dropped too. The last-signed record protects against
  * double signing in this case.
  */
-import { assert, concat } from '../base/index.ts'
+import { assert, concat, Turns } from '../base/index.ts'
 import { StorageError } from './errors.ts'
 import { failure, NO_FILE, NO_FILES, systemFiles, withFailure } from './files.ts'
 import {
@@ -20,7 +20,6 @@ import {
   RECORD_HEADER_BYTES,
 } from './journal-format.ts'
 import { MAX_JOURNAL_BYTES, MAX_JOURNAL_RECORD_BYTES } from './limits.ts'
-import { Turns } from './turns.ts'
 import type { Files, Journal, OpenFile } from './types.ts'
 
 /** Opens the journal in a file, or creates one for height 0. Drops a torn last frame; any other inconsistency is `damaged`. */

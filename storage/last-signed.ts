@@ -18,13 +18,13 @@ import {
   type Result,
   refuse,
   sha256,
+  Turns,
   toHex,
   utf8,
 } from '../base/index.ts'
 import { StorageError } from './errors.ts'
 import { failure, NO_FILES, systemFiles, withFailure } from './files.ts'
 import { MAX_LAST_SIGNED_BYTES } from './limits.ts'
-import { Turns } from './turns.ts'
 import type { Files, LastSigned, SigningSlot } from './types.ts'
 
 const VERSION = 1

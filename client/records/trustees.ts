@@ -121,7 +121,7 @@ export function partText(election: ElectionWithCeremony, place: number): string 
         fault.owner === owner ? [MIXING_FAULTS[fault.kind]] : [],
       ),
     ]
-    return parts.join(', ') || 'not needed'
+    return parts.join(', ') || (record.mixing?.turn ? 'its turn has not come' : 'not needed')
   }
   const part = role === 'mandatory' ? MANDATORY_PARTS[ceremony.step] : PARTS[ceremony.step]
   return part === undefined ? '' : `${part} ${isAwaited ? 'awaited' : 'published'}`

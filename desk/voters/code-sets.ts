@@ -5,10 +5,9 @@
  */
 import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../base/index.ts'
+import { Turns, toHex } from '../../base/index.ts'
 import { exists } from '../../node/home/home.ts'
 import { readRoll } from '../../office/voters/roll.ts'
-import { Turns } from '../../storage/index.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 
 /** Digits of a roll's hash in the name of its directory. Paths on Windows must be short. */

@@ -120,10 +120,11 @@ export class Runner {
     const { height } = message.signed.statement
     const next = this.#dependencies.chain.height() + 1
     if (height < next || this.#isStopped) return 'ignore'
-    // The core does not check a statement that it knows, but other nodes would reject what this one forwards.
     const { validatorSets } = this.#options
-    if (validatorSets.isCertain(height) && isFlawed(message, validatorSets.at(height).keys.length))
-      return 'reject'
+    // The set of this height can still change, and the message's key may then have no seat.
+    if (!validatorSets.isCertain(height)) return 'ignore'
+    // The core does not check a statement that it knows, but other nodes would reject what this one forwards.
+    if (isFlawed(message, validatorSets.at(height).keys.length)) return 'reject'
     if (height > next || this.#run?.height !== height || !this.#isAllowed) {
       this.#inbox.put(message, block, next)
       return 'ignore'

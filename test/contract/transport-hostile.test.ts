@@ -268,6 +268,19 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     )
   })
 
+  it('T32 does not encode a message id of another length than its own', async () => {
+    const { pubsub } = await createNode({
+      networkId: NETWORK_ID,
+      privateKey: seed(),
+      listen: [],
+      transports: [tcp()],
+      isDenied: () => false,
+      gossip: gossipService(NETWORK_ID, 0, () => 0),
+    })
+    const lengths = [32, 33, 1 << 20].map((bytes) => pubsub!.msgIdToStrFn(new Uint8Array(bytes)).length)
+    assert.deepEqual(lengths, [64, 0, 0])
+  })
+
   it('T32 gives no place to a request that has not arrived', async () => {
     const transport = await host({ tuning: { protocols: { status: { streams: 1, streamsPerPeer: 1 } } } })
     transport.handle('status', async function* () {

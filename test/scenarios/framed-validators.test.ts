@@ -11,12 +11,13 @@ import {
 import { arithmetic } from '../../crypto/index.ts'
 import { accelerateBallot, type SentBallot, verifySentBallots } from '../../election/index.ts'
 import { identified } from '../../ledger/decoded.ts'
-import { encodeTransaction } from '../../ledger/index.ts'
+import { awaitedSeat, encodeTransaction, governance, type State } from '../../ledger/index.ts'
 import { encodeEnvelope } from '../../network/index.ts'
 import { systemRandom } from '../../node/random.ts'
 import type { BallotVerifier } from '../../node/verifier/verifier.ts'
-import { aBallot, cast, signAs } from '../support/ledger-builders.ts'
-import { aNodeNetwork, anOpenElection, electionAt, nameOf } from '../support/node-network.ts'
+import { aChange, aMotionFor, anAcceptance, anApproval } from '../support/governance-builders.ts'
+import { aBallot, cast, keyOf, signAs } from '../support/ledger-builders.ts'
+import { aNodeNetwork, anOpenElection, electionAt, leastHeight, nameOf } from '../support/node-network.ts'
 
 const HONEST = [0, 1, 2]
 /** More than a peer's points allow. */
@@ -80,5 +81,47 @@ describe('T30 a validator that frames an honest one', () => {
     const [outcome] = await pool.addMany([{ bytes: encodeTransaction(ballot), accelerator }], 'cheat', false)
     assert.equal(outcome?.hasWrongAccelerator, true)
     await net.stop(0)
+  })
+})
+
+describe('T30 a validator that replaces its key', () => {
+  it('cannot halt the others with a message that it signed early with the old key', async () => {
+    const net = aNodeNetwork(4, undefined, undefined, { protocolVersion: 4, noticeBlocks: 8 })
+    const [cheat, honest] = [nameOf(2), [0, 1, 3]]
+    // The cheat proposes round 0 of this height, and stays silent.
+    const from = 18
+    for (const index of honest) await net.start(index)
+    await net.hub.transport('cheat').start()
+    const state = (index = 0): State => net.running.get(index)!.node.chain.state()
+    const reach = (height: number): Promise<void> =>
+      net.runUntil(() => leastHeight(net) >= height, 120_000, `height ${height}`)
+    await reach(1)
+    const changes = [aChange('validator', { leaving: cheat, joining: 'new key' })]
+    const motion = aMotionFor({ networkId: net.networkId, state: state() }, cheat, {
+      kind: 'offices',
+      changes,
+      from,
+    })
+    await net.submit(0, motion)
+    await net.runUntil(
+      () => honest.every((index) => governance(state(index)).motions.length === 1),
+      120_000,
+      'the motion',
+    )
+    for (const index of [0, 1]) await net.submit(index, anApproval(net, nameOf(index), motion))
+    await reach(from - 3)
+    const statement = { kind: 'roundChange', height: from, round: 1 } as const
+    const signed = {
+      statement,
+      validator: 2,
+      signature: signAs(cheat, statementBytes(net.networkId, statement)),
+    }
+    const payload = encodeEnvelope({ message: encodeMessage({ kind: 'roundChange', signed, prepares: [] }) })
+    for (const index of honest) net.hub.whisper('cheat', nameOf(index), 'consensus', payload)
+    await net.run(1)
+    const acceptance = anAcceptance(net, 'new key', awaitedSeat(state(), keyOf('new key'))!.decided)
+    for (const index of honest) await net.submit(index, acceptance)
+    await reach(from + 1)
+    for (const index of honest) await net.stop(index)
   })
 })

@@ -70,7 +70,13 @@ export const SIGNATURES: readonly PlantedBug[] = [
   {
     name: 'one-desk-removes-a-voter',
     rule: 'a copy of a ticket gives way to the ticket with a proof',
-    edits: [{ file: 'enrolment/standing.ts', find: '(isProven ? 2 : 0) + (isCommon ? 1 : 0)', replace: '0' }],
+    edits: [
+      {
+        file: 'enrolment/standing.ts',
+        find: 'Number(b.isProven) - Number(a.isProven) || byDesks(a, b) || byToken(a, b)',
+        replace: '0',
+      },
+    ],
     convictedBy: ['inclusion'],
     profile: 'copied-ticket',
     seeds: SEEDS,

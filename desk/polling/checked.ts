@@ -23,6 +23,11 @@ export function uncheckedAmong(
   })
 }
 
+/** Finds the voter whose credential a code gives up. Any voter can hand in a ticket as a credential, so none counts. */
+export function ownerOfCode(people: readonly KnownVoter[], credential: string): KnownVoter | undefined {
+  return people.find((one) => one.credential === credential && !one.isTicket)
+}
+
 /** Checks the lines of another registrar's file. The voters get this desk's own names where it has them. */
 export function checkLines(
   texts: Texts,
@@ -40,7 +45,12 @@ export function checkLines(
     if (code !== undefined) {
       const read = readPaperCode(code, { uuid, station: about })
       if (read !== undefined && 'credential' in read && toHex(read.credential) === credential)
-        voters.push(known ?? { ...line, name: texts.paperCodes.voter(credential.slice(0, 8)) })
+        voters.push(
+          ownerOfCode(known ? [known] : [], credential) ?? {
+            ...line,
+            name: texts.paperCodes.voter(credential.slice(0, 8)),
+          },
+        )
       else contradicting.push(name)
     } else if (known === undefined ? names.has(nameKey(name)) : nameKey(known.name) !== nameKey(name))
       contradicting.push(name)

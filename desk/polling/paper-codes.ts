@@ -15,6 +15,7 @@ import { unknownElection } from '../elections/tasks-page.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, choices, field, form, hidden } from '../frame/parts.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
+import { ownerOfCode } from './checked.ts'
 import { type PaperFile, paperFileOf, ticked } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
 import type { KnownVoter } from './search.ts'
@@ -34,7 +35,7 @@ export function paperCodesLink({ texts }: Visit, uuid: string): Html {
 /** Whether a voter was ticked off by a code whose owner is not among `people`. Any name could then be that voter's. */
 export function hasNamelessCodes({ waiting, sent }: PaperFile, people: readonly KnownVoter[]): boolean {
   return [...waiting, ...sent].some(
-    ({ code, credential }) => code !== undefined && !people.some((one) => one.credential === credential),
+    ({ code, credential }) => code !== undefined && ownerOfCode(people, credential) === undefined,
   )
 }
 
@@ -98,7 +99,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (!value.isOnRoll) return refuse({ code: t.notOnRoll })
   if (value.isStruckOff) return refuse({ code: t.again })
   const credential = toHex(read.credential)
-  const known = (await paperPeopleOf(election))?.find((one) => one.credential === credential)
+  const known = ownerOfCode((await paperPeopleOf(election)) ?? [], credential)
   const code = sent.text('code')
   const voter = known ?? { name: t.voter(credential.slice(0, 8)), about: station, credential, code }
   const hasTickets = situation.election!.record.tickets !== undefined

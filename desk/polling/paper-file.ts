@@ -44,18 +44,29 @@ export function paperFileOf({ path }: Pick<ElectionFolder, 'path'>): JsonFile<Pa
   return new JsonFile(join(path, 'paper.json'), SCHEMA, { version: 1 }, VOTERS_BYTES_MAX)
 }
 
+/** Returns a test of whether a voter is ticked off. The tick of a code is not that of a ticket with the same key. */
+export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => boolean {
+  const ticks = [...waiting, ...sent]
+  const all = new Set(ticks.map(({ credential }) => credential))
+  const named = new Set(ticks.filter(({ code }) => code === undefined).map(({ credential }) => credential))
+  return ({ credential, isTicket }) => (isTicket ? named : all).has(credential)
+}
+
 /** Adds voters who are not there yet. Names that were unclear and are found now are given in `found`. */
 export function ticked(
   file: PaperFile,
   voters: readonly KnownVoter[],
   found: readonly string[] = [],
 ): PaperFile {
-  const known = new Set([...file.waiting, ...file.sent].map(({ credential }) => credential))
-  const once = new Map(voters.map((voter) => [voter.credential, voter]))
-  const added = [...once.values()].filter(({ credential }) => !known.has(credential))
+  const isTicked = tickedIn(file)
+  const keyOf = ({ credential, code }: KnownVoter): string =>
+    code === undefined ? credential : `code ${credential}`
+  const once = new Map(voters.map((voter) => [keyOf(voter), voter]))
+  const added = [...once.values()].filter((voter) => !isTicked(voter))
   // A tick of this desk replaces an imported one, so that it stays if the clerk takes back that file.
   const kept = file.waiting.map((voter) => {
-    const again = once.get(voter.credential)
+    const named = once.get(voter.credential)
+    const again = once.get(keyOf(voter)) ?? (named?.isTicket ? undefined : named)
     return again !== undefined && again.source === undefined ? again : voter
   })
   return {

@@ -10,7 +10,7 @@ import { linkTo, type Mistakes, type Screen, type Visit } from '../page.ts'
 import { optionsForm, optionsFrom } from '../voters/choices.ts'
 import { storeList, viewList } from '../voters/list.ts'
 import { refused } from '../voters/page.ts'
-import { type PaperFile, paperFileOf, ticked } from './paper-file.ts'
+import { type PaperFile, paperFileOf, ticked, tickedIn } from './paper-file.ts'
 import { matcherOf, type RegisteredVoter } from './search.ts'
 
 /** What the lines of a list mean. */
@@ -55,13 +55,14 @@ export async function previewScreen(
   { texts }: Visit,
   { uuid, folder }: ElectionVisit,
   people: readonly RegisteredVoter[],
-  { offered, waiting, sent }: PaperFile,
+  paper: PaperFile,
 ): Promise<Screen> {
+  const { offered } = paper
   const t = texts.paper
   const view = await viewList(folder, offered!)
-  const known = new Set([...waiting, ...sent].map(({ credential }) => credential))
+  const isTicked = tickedIn(paper)
   const { voters, unclear } = matchesOf(people, view.list.ok ? view.list.value.voters : [])
-  const added = voters.filter(({ credential }) => !known.has(credential))
+  const added = voters.filter((voter) => !isTicked(voter))
   const some = (all: readonly Html[]): Html =>
     html`${all.length}${all.slice(0, NAMES_SHOWN).map((one) => html`<br>${one}`)}${all.length > NAMES_SHOWN ? html`<br>…` : undefined}`
   const found = html`${facts([

@@ -16,7 +16,7 @@ import { lateHtml, lookForTwice } from './late.ts'
 import { FOUND_MAX, voterButton } from './look-up.ts'
 import { othersHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes, paperCodesLink } from './paper-codes.ts'
-import { type PaperFile, paperFileOf, ticked, unticked, withoutSource } from './paper-file.ts'
+import { type PaperFile, paperFileOf, ticked, tickedIn, unticked, withoutSource } from './paper-file.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
 import { paperPeopleOf } from './people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from './search.ts'
@@ -228,11 +228,11 @@ async function find(
   const found = findPeople(people, name)
   if (found.length === 0) return { mistakes: { name: t.nobody } }
   const file = await paperFileOf(folder).read()
-  const known = new Set([...file.waiting, ...file.sent].map(({ credential }) => credential))
+  const isTicked = tickedIn(file)
   const rows = found
     .slice(0, FOUND_MAX)
     .map((voter) =>
-      known.has(voter.credential)
+      isTicked(voter)
         ? html`<li>${foreign(voter.name)} <span class="quiet">${foreign(voter.about)}</span> <strong>${t.isTicked}</strong></li>`
         : html`<li>${voterButton(voter)}</li>`,
     )

@@ -65,7 +65,10 @@ export async function paperPeopleOf(
     registers
       .filter((_, i) => found[i])
       .map(async ({ election: exchange, path }) =>
-        (await readRegister(exchange, path)).map((person) => registeredVoter(person)),
+        (await readRegister(exchange, path)).map((person) => ({
+          ...registeredVoter(person),
+          isTicket: true,
+        })),
       ),
   )
   return all.length === 0 ? undefined : all.flat()

@@ -16,6 +16,8 @@ export interface KnownVoter {
   readonly code?: string | undefined
   /** The file of another registrar from which the voter was imported. Undefined if this desk ticked the voter off. */
   readonly source?: string | undefined
+  /** Whether `credential` is a ticket from the register of an exchange. A code never stands for a ticket. */
+  readonly isTicket?: boolean
 }
 
 /** A voter in the register of this desk. */

@@ -99,7 +99,11 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
     return checking(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
   const options = { ...town!.options, key: keyPath(desk, 'registrar'), timeout: FINALITY_TIMEOUT_S }
-  const voters = waiting.map(({ name, credential }) => ({ name, credential: fromHex(credential)! }))
+  const voters = waiting.map(({ name, credential, code }) => ({
+    name,
+    credential: fromHex(credential)!,
+    isCode: code !== undefined,
+  }))
   await work.begin(
     place,
     async (person) => {

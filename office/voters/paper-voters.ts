@@ -26,6 +26,8 @@ export interface PaperVoter {
   readonly registered?: string
   /** Whether the file has only a public credential or a telephone code, and no register says whose it is. */
   readonly isNameless?: boolean
+  /** Whether the voter showed a telephone code. That gives up a credential, never a ticket. */
+  readonly isCode?: boolean
 }
 
 /** Options for a list of voters on paper. */
@@ -53,7 +55,12 @@ export async function readPaperVoters(
     const code = readPaperCode(voter.name, { uuid, station: options.station })
     if (code !== undefined) {
       if ('fault' in code) codeFaults.push(`line ${list.lines[i]}: ${code.fault}`)
-      else voters.set(toHex(code.credential), byCredential(code.credential, holderOf(code.credential)))
+      // A line by name with the same key can mean a ticket, so a code must not replace it.
+      else if (!voters.has(toHex(code.credential)))
+        voters.set(toHex(code.credential), {
+          ...byCredential(code.credential, holderOf(code.credential)),
+          isCode: true,
+        })
       continue
     }
     const bare = fromHex(voter.name, CREDENTIAL_BYTES)

@@ -175,7 +175,12 @@ async function bothKinds(
   const tell = slowProgress(desk)
   const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]
   for (const [i, voter] of voters.entries()) {
-    const { name, credential: first, others = [] } = voter
+    const { name, credential: first, others = [], isCode } = voter
+    // A code gives up a credential. A ticket with the same key can stand for another one.
+    if (isCode) {
+      credentials.push({ name, credential: first })
+      continue
+    }
     const onRollOf = async (where: string): Promise<Uint8Array | undefined> => {
       for (const credential of [first, ...others])
         if (orFail(await client.voter(where, credential)).isOnRoll) return credential

@@ -1,10 +1,19 @@
-/** A voter hands in another voter's public ticket as her credential, so that a strike of that voter might miss. */
+/** A voter hands in a ticket as her credential, so that a strike might miss, or the station might refuse others. */
 import { strict as assert } from 'node:assert'
+import { mkdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { toHex } from '../../../base/index.ts'
+import { checkLines } from '../../../desk/polling/checked.ts'
+import { hasNamelessCodes } from '../../../desk/polling/paper-codes.ts'
+import { ticked } from '../../../desk/polling/paper-file.ts'
+import { TEXTS } from '../../../desk/texts/en.ts'
 import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../election/any/index.ts'
-import { compareCredentials } from '../../../election/index.ts'
-import { NEWEST_VERSION } from '../../../ledger/index.ts'
+import { encodeProof } from '../../../election/compact.ts'
+import { compareCredentials, paperCodeText, publicCredential } from '../../../election/index.ts'
+import { proveKnowledge } from '../../../election/schnorr.ts'
+import { type ElectionRecord, NEWEST_VERSION } from '../../../ledger/index.ts'
 import { withChainCommands } from '../../support/chain-commands.ts'
+import { atADesk, PASSPHRASE } from '../../support/desk.ts'
 import * as builders from '../../support/ledger-builders.ts'
 import { aLongDecryption, aShuffle } from '../../support/mixing-builders.ts'
 import * as tickets from '../../support/ticket-builders.ts'
@@ -13,13 +22,21 @@ const { ELECTION } = tickets
 const BEN = 1
 
 /** Holds an exchange in which three voters hand in these credentials, and opens the election with them. */
-function openWith(chain: builders.TestChain, handed: readonly Uint8Array[]): void {
+function openWith(chain: builders.TestChain, handed: readonly Uint8Array[], atDesk = false): void {
+  const registrars = atDesk ? { registrars: ['registrar 1', 'registrar 2'].map(builders.keyOf) } : {}
   const uuid = exchangeUuid(ELECTION, 0)
   const { time } = chain.state.head
   const questions = [
     exchangeQuestion({ election: ELECTION, weight: 1n, group: 0, groups: 1, isReserve: false }),
   ]
-  const draft = { ...tickets.TWO_OF_THREE, uuid, questions, opensAt: time + 5000, closesAt: time + 10_000 }
+  const draft = {
+    ...tickets.TWO_OF_THREE,
+    ...registrars,
+    uuid,
+    questions,
+    opensAt: time + 5000,
+    closesAt: time + 10_000,
+  }
   builders.anOpenElection(chain, { voters: 3, draft })
   const exchange = builders.anyBeleniosOf(chain, uuid)
   const ballots = handed.map((credential, voter) =>
@@ -29,7 +46,14 @@ function openWith(chain: builders.TestChain, handed: readonly Uint8Array[]): voi
   builders.closeElection(chain, uuid)
   for (const publish of [aShuffle, aLongDecryption])
     for (const name of ['trustee 1', 'trustee 2']) builders.extend(chain, publish(chain, uuid, name))
-  tickets.freezeElection(chain, [...handed].sort(compareCredentials))
+  const roll = [...handed].sort(compareCredentials)
+  if (atDesk)
+    tickets.freezeElection(chain, roll, {
+      ...tickets.TWO_OF_THREE,
+      ...registrars,
+      closesAt: Date.now() + 300_000,
+    })
+  else tickets.freezeElection(chain, roll)
   tickets.openElection(chain)
 }
 
@@ -50,5 +74,106 @@ describe('a voter whose ticket another voter has handed in as a credential', () 
     builders.closeElection(chain, ELECTION)
     tickets.openTickets(chain)
     assert.equal(builders.recordOf(chain, ELECTION).voted, 0)
+  })
+})
+
+/** The telephone code of the builders' secret with this number, for station 1. */
+function codeOf(number: number): string {
+  const secret = builders.secretOf(number)
+  const credential = publicCredential(secret)
+  const statement = `psephos/paper/1|Ed25519|${ELECTION}|${toHex(credential)}|1`
+  const proof = proveKnowledge(
+    secret,
+    (commitment) => `${statement}|${commitment}`,
+    builders.seededRandom('code'),
+  )
+  return paperCodeText({ election: ELECTION, credential, proof: encodeProof(proof) })
+}
+
+const REGISTER = [
+  'name,credential',
+  ...['Ada', 'Ben', 'Cy'].map((name, i) => `${name},${toHex(tickets.ticketOf(i))}`),
+]
+
+/** Gives a desk the register of the exchange. */
+async function keepRegister(folder: string): Promise<void> {
+  const exchange = exchangeUuid(ELECTION, 0)
+  const place = join(folder, 'elections', ELECTION)
+  const lists = join(place, 'enrolment/lists-1', exchange)
+  await mkdir(lists, { recursive: true })
+  await writeFile(join(lists, 'register.csv'), REGISTER.join('\n'))
+  const counted = {
+    version: 1,
+    lists: 'lists-1',
+    isExchange: true,
+    rolls: [{ election: exchange, voters: 3 }],
+  }
+  await writeFile(join(place, 'enrolment.json'), JSON.stringify(counted))
+}
+
+/** Two registrars strike off these lines, after Ada has handed in Ben's ticket. Returns the record. */
+async function struckByCommand(lines: readonly string[]): Promise<ElectionRecord> {
+  const chain = tickets.aTicketChain(NEWEST_VERSION)
+  openWith(chain, [tickets.ticketOf(BEN), tickets.credentialOf(BEN), tickets.credentialOf(2)])
+  await withChainCommands(chain, async ({ run, write, key }) => {
+    const strike = ['roll', 'strike', ELECTION, write('paper.csv', ['name', ...lines].join('\n'))]
+    const options = ['--register', write('register.csv', REGISTER.join('\n')), '--station', '1', '--yes']
+    for (const registrar of ['registrar 1', 'registrar 2'] as const) {
+      const struck = await run(...strike, ...options, '--key', await key(registrar))
+      assert.equal(struck.exitCode, 0, struck.stderr)
+    }
+  })
+  return builders.recordOf(chain, ELECTION)
+}
+
+describe('a telephone code for a credential that is also a ticket', () => {
+  it('does not shut the polling station, and gets one paper ballot', async () => {
+    await atADesk(
+      async ({ chain, folder, restart }) => {
+        openWith(chain, [tickets.credentialOf(0), tickets.ticketOf(BEN), tickets.credentialOf(2)], true)
+        await keepRegister(folder)
+        const browser = await restart()
+        const election = ELECTION
+        const isTaken = async (number: number): Promise<boolean> => {
+          const form = { election, station: '1', code: codeOf(number), only: 'yes' }
+          return (await browser.send('paper-codes', form)).text.includes('Ticked off: ')
+        }
+        assert.ok(await isTaken(BEN))
+        assert.ok(await isTaken(tickets.credentialNumber(0)))
+        const named = await browser.send('paper', { election, voter: toHex(tickets.ticketOf(BEN)) })
+        assert.match(named.text, /ticked off by code/)
+        const seen = /name="seen" value="(\w+)"/.exec(
+          (await browser.open(`strike?election=${election}`)).text,
+        )![1]!
+        await browser.send('strike', { election, seen, passphrase: PASSPHRASE })
+        const record = builders.recordOf(chain, election)
+        assert.deepEqual([record.paper?.named, record.tickets], [2, undefined])
+        assert.ok(!(await isTaken(BEN)))
+        assert.ok(await isTaken(tickets.credentialNumber(2)))
+      },
+      { protocolVersion: NEWEST_VERSION },
+    )
+  })
+
+  it('strikes off that credential, and not the owner of the ticket', async () => {
+    const record = await struckByCommand([codeOf(BEN)])
+    assert.deepEqual([record.paper?.struck, record.tickets], [1, undefined])
+  })
+
+  it('does not shield the owner of the ticket, who is on the same list by name', async () => {
+    assert.equal((await struckByCommand(['Ben', codeOf(BEN)])).tickets?.waiting, 1)
+  })
+
+  it("stays a code in another registrar's file, and does not hide the name of the ticket's owner", () => {
+    const credential = toHex(tickets.ticketOf(BEN))
+    const ben = { name: 'Ben', about: '', credential, isTicket: true }
+    const line = { name: 'Ben', about: '1', credential, code: codeOf(BEN) }
+    const { voters } = checkLines(TEXTS, ELECTION, [line], [ben])
+    const file = ticked({ version: 1, waiting: [], sent: [], unclear: [] }, voters)
+    assert.ok(hasNamelessCodes(file, [ben]))
+    assert.deepEqual(
+      ticked(file, [ben]).waiting.map(({ code }) => code),
+      [line.code, undefined],
+    )
   })
 })

@@ -9,7 +9,12 @@ import { ticked } from '../../../desk/polling/paper-file.ts'
 import { TEXTS } from '../../../desk/texts/en.ts'
 import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../election/any/index.ts'
 import { encodeProof } from '../../../election/compact.ts'
-import { compareCredentials, paperCodeText, publicCredential } from '../../../election/index.ts'
+import {
+  compareCredentials,
+  paperCodeText,
+  publicCredential,
+  publicCredentialsJson,
+} from '../../../election/index.ts'
 import { proveKnowledge } from '../../../election/schnorr.ts'
 import { type ElectionRecord, NEWEST_VERSION } from '../../../ledger/index.ts'
 import { withChainCommands } from '../../support/chain-commands.ts'
@@ -101,6 +106,7 @@ async function keepRegister(folder: string): Promise<void> {
   const place = join(folder, 'elections', ELECTION)
   const lists = join(place, 'enrolment/lists-1', exchange)
   await mkdir(lists, { recursive: true })
+  await writeFile(join(lists, 'roll.json'), publicCredentialsJson(builders.aRoll(3), false))
   await writeFile(join(lists, 'register.csv'), REGISTER.join('\n'))
   const counted = {
     version: 1,

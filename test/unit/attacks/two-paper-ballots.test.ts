@@ -10,9 +10,10 @@ import {
   credentialSecret,
   paperCodeText,
   publicCredential,
+  publicCredentialsJson,
 } from '../../../election/index.ts'
 import { atADesk, type Browser, type DeskScene } from '../../support/desk.ts'
-import { extend, keyOf, seededRandom } from '../../support/ledger-builders.ts'
+import { aRoll, extend, keyOf, seededRandom } from '../../support/ledger-builders.ts'
 import {
   aTicketStrike,
   ELECTION as election,
@@ -41,6 +42,7 @@ function atAStation(test: (browser: Browser, scene: DeskScene) => Promise<void>)
       const place = join(folder, 'elections', election)
       const lists = join(place, 'enrolment/lists-1', exchange)
       await mkdir(lists, { recursive: true })
+      await writeFile(join(lists, 'roll.json'), publicCredentialsJson(aRoll(3), false))
       const rows = PEOPLE.map((name, i) => `${name},${toHex(ticketOf(i))}`)
       await writeFile(join(lists, 'register.csv'), ['name,credential', ...rows].join('\n'))
       const rolls = [{ election: exchange, voters: PEOPLE.length }]

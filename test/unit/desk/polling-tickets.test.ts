@@ -4,8 +4,9 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../../base/index.ts'
 import { exchangeUuid } from '../../../election/any/index.ts'
+import { publicCredentialsJson } from '../../../election/index.ts'
 import { atADesk, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
-import { closeElection, extend, keyOf, recordOf } from '../../support/ledger-builders.ts'
+import { aRoll, closeElection, extend, keyOf, recordOf } from '../../support/ledger-builders.ts'
 import {
   aTicketStrike,
   credentialOf,
@@ -31,6 +32,7 @@ async function anOpenVote({ chain, folder }: DeskScene): Promise<void> {
   const place = join(folder, 'elections', ELECTION)
   const lists = join(place, 'enrolment/lists-1', exchange)
   await mkdir(lists, { recursive: true })
+  await writeFile(join(lists, 'roll.json'), publicCredentialsJson(aRoll(3), false))
   const rows = PEOPLE.map((name, i) => `${name},${toHex(ticketOf(i))},${i + 11},`)
   await writeFile(join(lists, 'register.csv'), ['name,credential,number,email', ...rows].join('\n'))
   const counted = {

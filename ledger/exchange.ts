@@ -4,7 +4,7 @@
  * trust a registrar for it.
  */
 import { equalBytes, toHex } from '../base/index.ts'
-import { type Exchange, exchangeIn } from '../election/any/index.ts'
+import { type Exchange, exchangeIn, isReserveOf } from '../election/any/index.ts'
 import { type AnyElection, electionKey } from '../election/index.ts'
 import { electionOf, electionWith } from './election-state.ts'
 import { MAX_EXCHANGES } from './limits.ts'
@@ -43,6 +43,7 @@ export function countingExchanges<T extends { readonly record: Drafted }>(
     const stated = exchangeIn(found.record.draft.questions)
     if (stated === undefined || exchangeFault(found.record, election) !== undefined) continue
     if (!hasCommonTimes({ ...stated, found }, counting)) continue
+    if (!isUsableReserve({ ...stated, found }, counting)) continue
     if (isVacant(stated, counting)) counting.push({ ...stated, found })
   }
   return counting
@@ -66,6 +67,26 @@ function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]):
   const { opensAt, closesAt } = found.record.draft
   const first = earlier.find((other) => other.isReserve === isReserve)?.found.record.draft
   return first === undefined || (first.opensAt === opensAt && first.closesAt === closesAt)
+}
+
+/**
+ * False for a reserve whose times keep its voters out. Earlier releases drafted reserves of any length, so
+ * those from before protocol version 4 pass.
+ */
+function isUsableReserve(exchange: Found, earlier: readonly Found[]): boolean {
+  const { record } = exchange.found
+  const first = earlier.find((other) => isReserveOf(exchange, other))
+  if (first === undefined || draftedAt(record) === 0) return true
+  return reserveFault(record.draft, first.found.record.draft) === undefined
+}
+
+type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'>
+
+/** Says why an exchange with these times cannot be the reserve of the first one; undefined if it can. */
+export function reserveFault(reserve: Times, first: Times): string | undefined {
+  if (reserve.opensAt < first.closesAt) return 'the exchange in reserve opens before the first one has closed'
+  if (2 * (reserve.closesAt - reserve.opensAt) >= first.closesAt - first.opensAt) return undefined
+  return 'the exchange in reserve is open for less than half as long as the first one'
 }
 
 /** Whether the exchanges with lower numbers leave a place for this one. */

@@ -55,6 +55,7 @@ export {
   isDraftedAfter,
   isLastCounting,
   preparedElection,
+  reserveFault,
 } from './exchange.ts'
 export { type Execution, executeBlock, executeWholeBlock, neededBallots } from './execute.ts'
 export { DEFAULT_PARAMETERS, genesisFile, networkIdOf, parametersFault, parseGenesis } from './genesis.ts'

@@ -3,7 +3,7 @@ import type { Command } from '../command.ts'
 
 const WITHOUT_ABANDONED = [
   '--without-abandoned',
-  'go on without the voters of exchanges that were abandoned, together with their reserve',
+  'go on without the voters of exchanges that have no ballots, or were abandoned together with their reserve',
 ] as const
 const DESPITE_EXCHANGE = [
   '--despite-exchange',

@@ -1,8 +1,9 @@
 /** The list of voters that follows from the exchange: the desk computes it, and the clerk signs it. */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { exchangeIn } from '../../election/any/index.ts'
 import { writeExchangedRoll } from '../../office/exchange/roll.ts'
-import { html } from '../../office/report/html.ts'
+import { type Html, html } from '../../office/report/html.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
@@ -11,6 +12,7 @@ import { actions, button, form, hidden, passphraseField } from '../frame/parts.t
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { heldExchanges } from '../tasks/enrolment.ts'
 import { tasksOf } from '../tasks/index.ts'
 import { signOnce } from './page.ts'
 
@@ -35,14 +37,30 @@ function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}
       body: html`${report}<p class="panel">${text}</p><p><a class="button" href="${back[0]}">${texts.continue}</a></p>`,
     }
   }
+  const sign = hasEmptyExchange(election) ? button(t.signWithout, 'without') : button(t.sign)
   return {
     ...common,
-    body: html`${report}<p>${t.exchangedStory}</p>${election.custody}
+    body: html`${report}<p>${t.exchangedStory}</p>${sizesOf(visit, election)}${election.custody}
 ${form(
   'exchanged',
-  html`${hidden('election', uuid)}${passphraseField(texts, 'registrar', mistakes)}${actions(button(t.sign))}`,
+  html`${hidden('election', uuid)}${passphraseField(texts, 'registrar', mistakes)}${actions(sign)}`,
 )}`,
   }
+}
+
+/** The tickets and ballots of each exchange, with a warning if there are fewer ballots. */
+function sizesOf({ texts: { enrolment: t } }: Visit, { situation }: ElectionVisit): Html {
+  const records = heldExchanges(situation).map(({ record }) => record)
+  const lines = records.map(({ draft, roll, voted }) => {
+    const weight = Number(exchangeIn(draft.questions)!.weight)
+    return html`<li>${t.exchangeSizes(weight, roll?.voters ?? 0, voted)}</li>`
+  })
+  const isShort = records.some(({ roll, voted }) => voted < (roll?.voters ?? 0))
+  return html`<ul>${lines}</ul>${isShort ? html`<p class="panel">${t.notAllExchanged}</p>` : undefined}`
+}
+
+function hasEmptyExchange({ situation }: ElectionVisit): boolean {
+  return heldExchanges(situation).some(({ record }) => record.voted === 0)
 }
 
 async function take(visit: Visit, sent: Form): Promise<Answer> {
@@ -52,6 +70,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const { uuid, folder, journal, situation } = election
   const place = linkTo('exchanged', { election: uuid })
   if (tasksOf(situation).find(({ id }) => id === 'exchanged')?.state !== 'todo') return { goTo: place }
+  if (hasEmptyExchange(election) && sent.text('does') !== 'without') return { goTo: place }
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
     return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
@@ -62,7 +81,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
       await rm(out, { recursive: true, force: true })
       const { voters } = journal
       const list = voters && { ...voters.options, voters: join(folder.path, voters.file) }
-      // The task waits for all exchanges with voters.
+      // The task waits for all exchanges with voters, and the clerk has agreed to those without ballots.
       const options = { ...town!.options, ...list, out, withoutAbandoned: true }
       const { file } = await writeExchangedRoll(uuid, options, person)
       await signOnce(visit, uuid, file, person)

@@ -6,7 +6,13 @@ import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { EXCHANGES_MAX } from '../../client/index.ts'
 import { MAX_EXCHANGE_GROUPS } from '../../election/any/index.ts'
 import { MAX_TICKETS } from '../../election/index.ts'
-import { type ElectionDraft, MAX_TOTAL_WEIGHT, mixingTurnMs, type Parameters } from '../../ledger/index.ts'
+import {
+  type ElectionDraft,
+  MAX_TOTAL_WEIGHT,
+  mixingTurnMs,
+  type Parameters,
+  reserveFault,
+} from '../../ledger/index.ts'
 import { EXCHANGE_SIGNING_MS, EXCHANGE_VOTERS_MAX } from '../limits.ts'
 import { readTime } from './draft-file.ts'
 import type { ExchangeFields, WrittenTimes } from './exchange-field.ts'
@@ -80,9 +86,8 @@ export function planExchange(
   const reserve = timesOf('exchange.reserve', wanted === true ? {} : wanted, preset, surroundings)
   if (!reserve.ok) return reserve
   const fault =
-    reserve.value.opensAt < closesAt
-      ? 'the exchange in reserve opens before the first one has closed'
-      : roomFault('the exchange in reserve', reserve.value, election, sizes.value, surroundings.parameters)
+    reserveFault(reserve.value, first.value) ??
+    roomFault('the exchange in reserve', reserve.value, election, sizes.value, surroundings.parameters)
   return fault === undefined
     ? ok({ sizes: sizes.value, first: first.value, reserve: reserve.value })
     : refuse('draft-invalid', `"exchange": ${fault}; choose other times, or say reserve: false`)

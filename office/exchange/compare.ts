@@ -29,6 +29,7 @@ export async function requireExchanged(
   const all = orFail(await client.exchanges(election))
   if (all.length === 0) return false
   const right = await exchangedRoll(uuid, all, options, desk)
+  showExchanges(right, desk)
   if (equalBytes(rollHash(right), hash)) return true
   const textOf = ({ credential, weight }: ExchangedRoll['entries'][number]): string =>
     `${toHex(credential)},${weight}`
@@ -40,6 +41,20 @@ export async function requireExchanged(
     'roll-differs',
     `${file} is not the roll that follows from the exchanges of election ${uuid}: ${added} of its voters did not come out of them, and ${missing} are missing. Write the right one with psephos roll exchange ${uuid} --out DIR`,
   )
+}
+
+/** Shows the tickets and ballots of each exchange, and warns of voters who are not on the roll. */
+function showExchanges({ exchanges }: ExchangedRoll, desk: Desk): void {
+  for (const { uuid, weight, tickets, ballots } of exchanges) {
+    desk.progress(
+      `exchange ${uuid}, weight ${weight}: ${count(tickets, 'ticket')}, ${count(ballots, 'ballot')}`,
+    )
+    if (ballots < tickets)
+      desk.warn(
+        `${tickets - ballots} of ${count(tickets, 'voter')} of weight ${weight} have no ballot in exchange ${uuid}, ` +
+          'so they cannot vote electronically',
+      )
+  }
 }
 
 /**
@@ -60,7 +75,7 @@ async function requireSoundExchange(
   if (!counting.some(({ read }) => read.record.draft.uuid === uuid)) {
     const fault =
       exchangeFault(record, election.record) ??
-      'the exchanges before it leave no place for it, or have other times'
+      'the exchanges before it leave no place for it, or its times do not fit theirs'
     throw new OfficeError(
       'roll-differs',
       `exchange ${uuid} does not count for election ${stated.election}: ${fault}. ` +

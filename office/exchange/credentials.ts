@@ -19,7 +19,7 @@ import { count, toInteger } from '../text.ts'
 import { type ExchangeView, exchangeView } from './view.ts'
 
 export interface ExchangeOptions extends VerifyOptions {
-  /** Whether to go on without the voters of exchanges that were abandoned, together with their reserve. */
+  /** Whether to go on without the voters of exchanges that have no ballots, or were abandoned with their reserve. */
   readonly withoutAbandoned?: boolean
 }
 
@@ -41,7 +41,7 @@ export interface ExchangedRoll {
   readonly exchanges: readonly HeldExchange[]
 }
 
-/** Computes the roll of an election from its exchanges. Fails if one of them has no result yet. */
+/** Computes the roll of an election from its exchanges. Fails if one of them has no result yet, or no ballots. */
 export async function exchangedRoll(
   uuid: string,
   all: readonly CertifiedExchange[],
@@ -72,8 +72,22 @@ export async function exchangedRoll(
         credentials.set(key, { credential, weight: exchange.weight })
     }
   }
+  // If there are no credentials at all, no option helps.
+  if (credentials.size > 0 && options.withoutAbandoned !== true) requireBallots(held)
   const entries = [...credentials.values()].sort((a, b) => compareCredentials(a.credential, b.credential))
   return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
+}
+
+/** An exchange without ballots keeps all its voters out, like one that was abandoned. */
+function requireBallots(held: readonly HeldExchange[]): void {
+  const empty = held.find(({ tickets, ballots }) => tickets > 0 && ballots === 0)
+  if (empty === undefined) return
+  throw new OfficeError(
+    'exchange-abandoned',
+    `exchange ${empty.uuid}, for weight ${empty.weight}, has ${count(empty.tickets, 'ticket')} but no ballot, ` +
+      'so none of its voters can vote. If they had no fair chance, the election needs a new draft; ' +
+      'otherwise go on with --without-abandoned',
+  )
 }
 
 /** The Belenios credentials hash of such a roll. */

@@ -87,5 +87,10 @@ export const ENROLMENT: Texts['enrolment'] = {
   exchangedTitle: 'القائمة بعد الاستبدال',
   exchangedStory:
     'يتحقق البرنامج من كل خطوة في الاستبدال، ويحسب قائمة الناخبين، وليست فيها أسماء. ويحصل جميع المسجّلين على القائمة نفسها.',
+  exchangeSizes: (weight, tickets, ballots) =>
+    `الأصوات لكل ناخب: ${weight}. الرموز في القائمة: ${tickets}. الرموز المستبدلة: ${ballots}.`,
+  notAllExchanged:
+    'لم تُستبدل بعض الرموز. لا يستطيع هؤلاء الناخبون التصويت عبر الإنترنت. تحقق من السبب قبل التوقيع.',
+  signWithout: 'التوقيع دون هؤلاء الناخبين',
   exchangeUntil: (time) => `ينتهي الاستبدال: ${time}.`,
 }

@@ -95,5 +95,11 @@ export const ENROLMENT: Texts['enrolment'] = {
   exchangedTitle: 'Das Verzeichnis nach dem Austausch',
   exchangedStory:
     'Das Programm prüft jeden Schritt des Austauschs und berechnet das Wählerverzeichnis, in dem keine Namen stehen. Alle Registerstellen bekommen dasselbe.',
+  exchangeSizes: (weight, tickets, ballots) =>
+    `Stimmen je Person: ${weight}. Codes im Verzeichnis: ${tickets}. Ausgetauschte Codes: ${ballots}.`,
+  notAllExchanged:
+    'Einige Codes wurden nicht ausgetauscht. Diese Personen können nicht online wählen. ' +
+    'Klären Sie den Grund, bevor Sie unterschreiben.',
+  signWithout: 'Ohne diese Personen unterschreiben',
   exchangeUntil: (time) => `Ende des Austauschs: ${time}.`,
 }

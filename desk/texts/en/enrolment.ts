@@ -91,5 +91,10 @@ export const ENROLMENT = {
   exchangedTitle: 'The list after the exchange',
   exchangedStory:
     'The desk verifies every step of the exchange and computes the list of voters, on which there are no names. All registrars get the same one.',
+  exchangeSizes: (weight: number, tickets: number, ballots: number): string =>
+    `Votes per voter: ${weight}. Codes on the list: ${tickets}. Codes exchanged: ${ballots}.`,
+  notAllExchanged:
+    'Some codes were not exchanged. These voters cannot vote online. Find out why before you sign.',
+  signWithout: 'Sign without these voters',
   exchangeUntil: (time: string): string => `It ends on ${time}.`,
 }

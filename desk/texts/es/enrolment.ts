@@ -94,5 +94,11 @@ export const ENROLMENT: Texts['enrolment'] = {
   exchangedTitle: 'La lista después del intercambio',
   exchangedStory:
     'El programa comprueba cada paso del intercambio y calcula la lista de votantes, en la que no hay nombres. Todos los responsables obtienen la misma.',
+  exchangeSizes: (weight, tickets, ballots) =>
+    `Votos por votante: ${weight}. Códigos en la lista: ${tickets}. Códigos intercambiados: ${ballots}.`,
+  notAllExchanged:
+    'Algunos códigos no se intercambiaron. Estos votantes no pueden votar por internet. ' +
+    'Averigüe el motivo antes de firmar.',
+  signWithout: 'Firmar sin estos votantes',
   exchangeUntil: (time) => `El intercambio termina: ${time}.`,
 }

@@ -95,5 +95,11 @@ export const ENROLMENT: Texts['enrolment'] = {
   exchangedTitle: 'La liste après l’échange',
   exchangedStory:
     'Le programme vérifie chaque étape de l’échange et calcule la liste des électeurs, qui ne contient aucun nom. Tous les responsables obtiennent la même.',
+  exchangeSizes: (weight, tickets, ballots) =>
+    `Voix par électeur : ${weight}. Codes sur la liste : ${tickets}. Codes échangés : ${ballots}.`,
+  notAllExchanged:
+    'Certains codes n’ont pas été échangés. Ces électeurs ne peuvent pas voter en ligne. ' +
+    'Cherchez pourquoi avant de signer.',
+  signWithout: 'Signer sans ces électeurs',
   exchangeUntil: (time) => `Fin de l’échange : ${time}.`,
 }

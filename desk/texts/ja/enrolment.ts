@@ -89,5 +89,10 @@ export const ENROLMENT: Texts['enrolment'] = {
   exchangedTitle: '交換後の名簿',
   exchangedStory:
     '交換のすべての手順を検証し、有権者の名簿を計算します。名前は載っていません。どの名簿担当も同じ名簿を得ます。',
+  exchangeSizes: (weight, tickets, ballots) =>
+    `1人あたりの票数：${weight}。名簿のコード：${tickets}。交換されたコード：${ballots}。`,
+  notAllExchanged:
+    '交換されなかったコードがあります。その有権者はオンラインで投票できません。署名する前に理由を確認してください。',
+  signWithout: 'この有権者を除いて署名する',
   exchangeUntil: (time) => `交換の終了：${time}。`,
 }

@@ -65,6 +65,13 @@ async function rollAfter(weight: bigint, changes: Partial<ElectionDraft>): Promi
   return printed
 }
 
+/** Moves the chain to version 4, under which this election then lives. */
+function upgrade(chain: TestChain, uuid: string): void {
+  const motion = aMotion(chain, 'validator 1', { version: 4, from: chain.state.head.height + 3 })
+  extend(chain, [motion, ...['validator 2', 'validator 3'].map((name) => anApproval(chain, name, motion))])
+  while (recordOf(chain, uuid).safeguards === undefined) extend(chain, [])
+}
+
 describe('a further exchange', () => {
   it('adds no votes if it has other registrars than its election', async () => {
     assert.match(await rollAfter(1000n, FRIEND), /"totalWeight": ?3\b/)
@@ -164,6 +171,57 @@ describe('a further exchange', () => {
   })
 })
 
+describe('an exchange that keeps the voters of one weight out', () => {
+  /** Whether a reserve counts that opens so long after the closing of its first exchange, which takes 10 s. */
+  function isCounting(chain: TestChain, afterMs: number, openMs: number): boolean {
+    const first = anExchangeDraft(0)
+    const opensAt = first.closesAt + afterMs
+    const reserve = anExchangeDraft(1, { isReserve: true }, { opensAt, closesAt: opensAt + openMs })
+    for (const draft of [first, reserve, ENROLLED])
+      extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
+    if (recordOf(chain, ENROLLED.uuid).safeguards === undefined) upgrade(chain, ENROLLED.uuid)
+    const numbered = [first, reserve].map(({ uuid }) => ({ record: recordOf(chain, uuid) }))
+    return countingExchanges(recordOf(chain, ENROLLED.uuid), numbered).length === 2
+  }
+
+  it('does not count as a reserve if it opens too early, or for less than half as long as the first one', () => {
+    assert.equal(isCounting(aNewestChain(), 0, 4999), false)
+    assert.equal(isCounting(aNewestChain(), -1, 10_000), false)
+    assert.equal(isCounting(aNewestChain(), 0, 5000), true)
+  })
+
+  it('still counts as a reserve if it was drafted before the upgrade to version 4', () => {
+    const chain = aChain(aGenesis({ validators: 4, protocolVersion: 3, noticeBlocks: 2 }))
+    assert.equal(isCounting(chain, 0, 1000), true)
+  })
+
+  it('stops the roll if it has tickets but no ballots, and is shown to a registrar who goes on', async () => {
+    const chain = aNewestChain()
+    const sizes = [1n, 5n].map((weight) => ({ weight, groups: 1 }))
+    const { election, exchanges } = draftExchanges(chain, sizes)
+    const [ones, , , reserve] = exchanges as [ElectionDraft, ElectionDraft, ElectionDraft, ElectionDraft]
+    const voters = exchangingVoters(ones, 3)
+    openExchange(chain, ones, voters)
+    holdExchange(chain, ones, voters)
+    openExchange(chain, reserve, exchangingVoters(reserve, 2))
+    holdExchange(chain, reserve, [])
+    await withChainCommands(chain, async ({ run, path, key }) => {
+      const write = ['roll', 'exchange', election.uuid, '--out', path('roll')]
+      assert.match((await run(...write)).stderr, /has 2 tickets but no ballot.*--without-abandoned/s)
+      await run(...write, '--without-abandoned')
+      for (const [i, act] of ['publish', 'sign'].entries()) {
+        const registrar = await key(`registrar ${i + 1}`)
+        const sign = ['roll', act, election.uuid, path('roll/roll.json'), '--key', registrar]
+        assert.match((await run(...sign)).stderr, /but no ballot/)
+        const { stderr } = await run(...sign, '--without-abandoned')
+        assert.match(stderr, /weight 1: 3 tickets, 3 ballots/)
+        assert.match(stderr, /2 of 2 voters of weight 5 have no ballot/)
+      }
+    })
+    assert.equal(recordOf(chain, election.uuid).roll?.voters, 3)
+  })
+})
+
 describe('a ticket of an exchange with other registrars', () => {
   /** A frozen election. The false exchange 0 has the tickets of voters 0 to 2 and no ballot of voter 0; exchange 1 has voters 0 and 1. */
   function aChainWithFalseExchange(protocolVersion: number): TestChain {
@@ -182,9 +240,7 @@ describe('a ticket of an exchange with other registrars', () => {
   it('is looked up again after the upgrade if it was named before', () => {
     const chain = aChainWithFalseExchange(3)
     extend(chain, [tickets.aTicketStrike(chain, 'registrar 1', [0, 2])])
-    const motion = aMotion(chain, 'validator 1', { version: 4, from: chain.state.head.height + 3 })
-    extend(chain, [motion, ...['validator 2', 'validator 3'].map((name) => anApproval(chain, name, motion))])
-    while (recordOf(chain, tickets.ELECTION).safeguards === undefined) extend(chain, [])
+    upgrade(chain, tickets.ELECTION)
     assertRefused(chain, tickets.aTicketStrike(chain, 'registrar 2', [2]), 'unknown-ticket', 'check')
     extend(chain, [tickets.aTicketStrike(chain, 'registrar 2', [0])])
     const { waiting, absent } = recordOf(chain, tickets.ELECTION).tickets!

@@ -101,6 +101,7 @@ describe('the exchange of a draft file', () => {
       { reserve: { opensAt: '+7d' } },
       /before the first one has closed/,
     ],
+    ['a short reserve', { reserve: { opensAt: '+8d', closesAt: '2027-05-09T08:10:00Z' } }, /less than half/],
     [
       'too many weights',
       { weights: Array.from({ length: 33 }, (_, i) => i + 1) },

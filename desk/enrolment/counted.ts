@@ -39,6 +39,8 @@ export interface Counted {
   readonly at: number
   /** Whether the files are enough to sign. Undefined if an earlier release counted them. */
   readonly standing?: Standing
+  /** Whether accepted rolls decided the files or the standing. Then the files are counted again before signing. */
+  readonly followsAccepted?: boolean
   /** The keys of the registrars whose files are missing, or are from before the end. */
   readonly awaited?: readonly string[]
   /** The keys of the registrars whose files have no time of export. */
@@ -65,6 +67,7 @@ export const COUNTED: z.ZodType<Counted> = z.object({
   isExchange: z.boolean().default(false),
   ...{ closesAt: z.number().default(0), at: z.number().default(0) },
   standing: z.enum(STANDINGS).exactOptional(),
+  followsAccepted: z.boolean().exactOptional(),
   awaited: z.array(z.string()).exactOptional(),
   undated: z.array(z.string()).exactOptional(),
   brought: z.record(z.string(), z.number()).exactOptional(),

@@ -33,6 +33,8 @@ export interface Expected {
   readonly registrarName: (key: string) => string
   /** The hashes of the accepted rolls in hexadecimal, by the ids (UUID) of their elections. */
   readonly accepted: ReadonlyMap<string, string>
+  /** The ids (UUID) of the elections or held exchanges that can still accept a roll, with or without voters. */
+  readonly open: readonly string[]
   /** Whether a registrar has published a roll. It can follow from any file, so then none is dropped. */
   readonly isPublished: boolean
 }
@@ -128,6 +130,9 @@ async function storedFiles(folder: ElectionFolder, { registrars }: Expected): Pr
 /**
  * Counts the files. If that does not give the accepted rolls, it looks for the files that do: with each file of one
  * desk in turn, or with none of that desk. Clerks with the same files try them in the same order.
+ *
+ * A cheating registrar decides which roll is accepted first. So accepted rolls never choose the files for a roll that
+ * is still to sign.
  */
 async function countAll(
   folder: ElectionFolder,
@@ -135,7 +140,7 @@ async function countAll(
   expected: Expected,
   desk: Desk,
 ): Promise<Counted & Required<Pick<Counted, 'files'>>> {
-  const { accepted, registrars } = expected
+  const { accepted, open, registrars } = expected
   const { counting, leftOut } = await chooseFiles(stored)
   const sorted = stored.toSorted((a, b) =>
     a.registrar + a.fingerprint < b.registrar + b.fingerprint ? -1 : 1,
@@ -153,22 +158,29 @@ async function countAll(
   }
   const tried = async (used: readonly Stored[]) =>
     rated(await count(folder, used, outOf(used), expected, desk), used)
-  let best = await tried(counting)
+  const hasOpenRoll = ({ rolls }: Counted): boolean => rolls.some(({ election }) => open.includes(election))
+  const plain = await tried(counting)
+  const isToSign = hasOpenRoll(plain.counted)
+  let best = plain
   for (const used of choices) {
-    if (best.matches === accepted.size) break
+    if (isToSign || best.matches === accepted.size) break
     // Without the other files, a false one can name a column that the list lacks.
     const next = await tried(used).catch((error: unknown) => {
       if (error instanceof OfficeError && error.code === 'column-missing') return best
       throw error
     })
-    if (next.matches > best.matches) best = next
+    if (next.matches > best.matches && !hasOpenRoll(next.counted)) best = next
   }
-  // No further file takes away the register of an accepted roll.
+  // No further file takes away or replaces the register of an accepted roll.
   const before = await fileOf(folder).read()
   const wasUsed = (one: Stored): boolean =>
     before.files?.some(({ fingerprint, isUsed }) => isUsed && fingerprint === one.fingerprint) === true
-  const earlier = await rated(before, stored.filter(wasUsed))
-  const { counted, used, matches } = earlier.matches > best.matches ? earlier : best
+  const earlier = await rated({ ...before, at: Math.max(before.at, best.counted.at) }, stored.filter(wasUsed))
+  const isWhole = earlier.used.length > 0 && earlier.matches > 0 && earlier.matches === accepted.size
+  if (!isToSign && !hasOpenRoll(before) && (isWhole || earlier.matches > best.matches)) best = earlier
+  const { counted, used, matches } = best
+  // A missing file can have the only voters of an open exchange.
+  const isAgreed = matches > 0 && (open.length === 0 || plain.counted.standing === 'agreed')
   const files = sorted.map((one) => {
     const { path, registrar, fingerprint } = one
     return { name: basename(path), registrar, fingerprint, isUsed: used.includes(one) }
@@ -178,7 +190,14 @@ async function countAll(
       stored.filter((one) => one.registrar === key).map((one) => [key, one.broughtAt]),
     ),
   )
-  return { ...counted, ...(matches > 0 && { standing: 'agreed' }), files, brought, leftOut: outOf(used) }
+  return {
+    ...counted,
+    ...(isAgreed && { standing: 'agreed' }),
+    followsAccepted: best !== plain || (isAgreed && counted.standing !== 'agreed'),
+    files,
+    brought,
+    leftOut: outOf(used),
+  }
 }
 
 async function count(

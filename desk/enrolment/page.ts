@@ -120,7 +120,11 @@ function expectedOf({ reading, situation }: ElectionVisit, voters: StoredList): 
   const registrars = reading.value!.record.draft.registrars.map(toHex)
   const registrarName = (key: string): string => situation.nameOf(fromHex(key)!)
   const isPublished = enrolledIn(situation).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
-  return { voters, registrars, registrarName, accepted: acceptedRolls(situation), isPublished }
+  // The next file can bring voters for an exchange that has none so far.
+  const open = enrolledIn({ ...situation, files: { ...situation.files, exchangesWithVoters: undefined } })
+    .filter(({ roll, phase }) => roll === undefined && phase !== 'abandoned')
+    .map(({ draft }) => draft.uuid)
+  return { voters, registrars, registrarName, open, accepted: acceptedRolls(situation), isPublished }
 }
 
 /** Whether the clerk must confirm that no more files will come. */
@@ -196,7 +200,9 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     place,
     async (person) => {
       // An earlier release took the dates from the last file, and did not count the desks.
-      const counted = seen.standing === undefined ? await countAgain(folder, expected, quiet(person)) : seen
+      // A reserve can need a roll after the files were chosen for the accepted ones.
+      const isStale = seen.standing === undefined || seen.followsAccepted === true
+      const counted = isStale ? await countAgain(folder, expected, quiet(person)) : seen
       if (!isSignable(counted, now) || counted.enrolled !== seen.enrolled) return
       if (isDoubtful(election, counted) && !isComplete) return
       for (const roll of counted.rolls)

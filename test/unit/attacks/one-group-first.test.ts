@@ -1,0 +1,198 @@
+/** One registrar of three signs the roll of only one group of an exchange. The clerk is registrar 1. */
+import { strict as assert } from 'node:assert'
+import { createHash, generateKeyPairSync } from 'node:crypto'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { SignJWT } from 'jose'
+import { toHex, unwrap, utf8 } from '../../../base/index.ts'
+import { sign } from '../../../crypto/index.ts'
+import type { ElectionVisit } from '../../../desk/elections/situation.ts'
+import { ElectionFolder } from '../../../desk/folder/election.ts'
+import { paperPeopleOf } from '../../../desk/polling/people.ts'
+import { exchangeIn } from '../../../election/any/index.ts'
+import { mergeEvidence } from '../../../enrolment/merge.ts'
+import { exchangesOf } from '../../../enrolment/terms.ts'
+import { electionCeremony, elections, preparedElection, splitRoll, withStep } from '../../../ledger/index.ts'
+import { readVoterList } from '../../../office/index.ts'
+import { atADesk, PASSPHRASE } from '../../support/desk.ts'
+import { aDraftAtTheDesk, WRITTEN } from '../../support/desk-drafts.ts'
+import { aDeskKey } from '../../support/enrolment-desk.ts'
+import * as ledger from '../../support/ledger-builders.ts'
+import { anExchangedEntry } from '../../support/log-in-entries.ts'
+import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+
+const LIST =
+  'Name;Email;Votes\nAda;ada@x.example;1\nBen;ben@x.example;1\nCy;cy@x.example;5\nHal;hal@x.example;5\n'
+const CLOSES_AT = 1_700_000_000_000
+const QUESTION = /name="complete"/
+
+/** Makes entries and files of enrolment desks. */
+function desksOf(network: string, election: string, exchanges: readonly string[]) {
+  const provider = generateKeyPairSync('ec', { namedCurve: 'P-256' })
+  const providerKeys = [{ ...provider.publicKey.export({ format: 'jwk' }), alg: 'ES256' }]
+  const terms = {
+    network,
+    election,
+    opensAt: CLOSES_AT - 3_600_000,
+    closesAt: CLOSES_AT,
+    issuer: 'https://login.example/',
+    audiences: ['a', 'b', 'c'],
+    acr: [],
+    person: { email: 'email' },
+    exchanges,
+  }
+  const keys = () => anExchangedEntry({ network, election }, [...exchangesOf({ exchanges }).values()])
+  const entry = async (name: string, secondsLeft = 900, aud = 'a', open = keys()) => {
+    const at = CLOSES_AT / 1000 - secondsLeft
+    const claims = { iss: terms.issuer, aud, email: `${name}@x.example`, auth_time: at, iat: at }
+    const token = await new SignJWT({ ...claims, email_verified: true, nonce: open.nonce })
+      .setProtectedHeader({ alg: 'ES256' })
+      .sign(provider.privateKey)
+    return { at, entry: open.with(token) }
+  }
+  const file = (number: number, entries: readonly unknown[], exportedAt = CLOSES_AT + 3_600_000): Buffer => {
+    const registrar = `registrar ${number}`
+    const { privateKey, ...key } = aDeskKey(network, election, ledger.privateKeyOf(registrar), 9e12)
+    const kind = 'psephos enrolment evidence'
+    const head = { kind, version: 1, terms, electionName: 'E', registrar, exportedAt, key, providerKeys }
+    const text = [head, ...entries].map((line) => `${JSON.stringify(line)}\n`).join('')
+    const hash = createHash('sha256').update(text).digest('hex')
+    const signature = toHex(sign(utf8(`psephos/enrolment-evidence/1|${hash}`), privateKey))
+    return Buffer.from(`${text}${JSON.stringify({ entries: entries.length, signature })}\n`)
+  }
+  return { keys, entry, file }
+}
+
+function merge(files: readonly Buffer[]) {
+  return inTemporaryDirectory(async (directory) => {
+    const paths = files.map((_, i) => join(directory, `${i}`))
+    await Promise.all(paths.map((path, i) => writeFile(path, files[i]!)))
+    return mergeEvidence(paths, unwrap(readVoterList(utf8(LIST))))
+  })
+}
+
+interface Clerk extends ReturnType<typeof desksOf> {
+  bring(...files: readonly Buffer[]): Promise<string>
+  sign(): Promise<unknown>
+  /** The other registrars sign the roll of this weight that follows from these files. */
+  accept(weight: number, files: readonly Buffer[]): Promise<void>
+  /** Registrar 3 signs the clerk's roll of this weight, if there is one. Returns the number of accepted voters. */
+  coSign(weight: number): number | undefined
+  paperPeople(): Promise<readonly string[] | undefined>
+}
+
+function withClerk(use: (clerk: Clerk) => Promise<void>): Promise<void> {
+  return atADesk(
+    async ({ browser, chain, folder }) => {
+      const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
+      const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(LIST) })
+      const seen = /name="seen" value="(\w+)"/.exec(page.text)![1]!
+      await browser.send('voters', { election, does: 'take', seen })
+      await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+      const record = (id: string) => ledger.recordOf(chain, id)
+      const drafts = elections(chain.state).flatMap(({ draft }) => (exchangeIn(draft.questions) ? draft : []))
+      for (const draft of drafts)
+        ledger.extend(chain, ledger.aPreparation(chain.networkId, draft, ledger.aRoll(1)).keys)
+      const json = drafts.map(
+        ({ uuid }) => preparedElection(record(uuid), electionCeremony(chain.state, uuid)!)!.json,
+      )
+      const idOf = (weight: number): string =>
+        drafts.find(({ questions }) => {
+          const stated = exchangeIn(questions)!
+          return !stated.isReserve && Number(stated.weight) === weight
+        })!.uuid
+      const send = (name: string, body: Parameters<typeof withStep>[1] & { readonly uuid: string }) =>
+        ledger.extend(chain, [ledger.signed(chain.networkId, withStep(record(body.uuid), body), name)])
+      await use({
+        ...desksOf(toHex(chain.networkId), election, json),
+        bring: async (...files) => {
+          let text = ''
+          for (const evidence of files)
+            text = (await browser.send('enrolment', { election, does: 'bring', evidence })).text
+          return text
+        },
+        sign: () => browser.send('enrolment', { election, does: 'sign', passphrase: PASSPHRASE }),
+        accept: async (weight, files) => {
+          const uuid = idOf(weight)
+          const roll = (await merge(files)).rolls.get(uuid)!
+          const entries = roll.map(({ credential }) => ({ credential, weight: 1n }))
+          const chunk = splitRoll(uuid, ledger.keyOf('registrar 2'), entries, false)[0]!
+          const { rollHash } = chunk
+          send('registrar 2', chunk)
+          for (const name of ['registrar 2', 'registrar 3'])
+            send(name, { kind: 'rollSignature', uuid, registrar: ledger.keyOf(name), rollHash })
+        },
+        coSign: (weight) => {
+          const uuid = idOf(weight)
+          const registrar = ledger.keyOf('registrar 3')
+          for (const { hash } of record(uuid).rolls)
+            send('registrar 3', { kind: 'rollSignature', uuid, registrar, rollHash: hash })
+          return record(uuid).roll?.voters
+        },
+        paperPeople: async () => {
+          const exchanges = drafts.map(({ uuid }) => ({ record: record(uuid) }))
+          const situation = { election: { record: record(election) }, exchanges, files: {} }
+          const path = { value: join(folder, 'elections', election) }
+          const own: unknown = Object.create(ElectionFolder.prototype, { path })
+          const visit = { uuid: election, folder: own, situation } as unknown as ElectionVisit
+          return (await paperPeopleOf(visit))?.map(({ name }) => name).sort()
+        },
+      })
+    },
+    { protocolVersion: 4, registrars: 3 },
+  )
+}
+
+describe('an accepted roll of one group of an exchange', () => {
+  it('does not make a clerk drop an honest desk from the roll of another group', () =>
+    withClerk(async ({ entry, file, accept, bring, sign, coSign }) => {
+      const [ada, ben, cy] = [await entry('ada'), await entry('ben'), await entry('cy')]
+      const honest = [file(1, [ada, ben, cy]), file(2, [ada, ben, cy, await entry('hal')])]
+      await accept(5, [...honest, file(3, [ada, ben, cy, await entry('hal', 600, 'c')])])
+      await bring(...honest, file(3, [ada, await entry('ben', 2000), cy]))
+      await sign()
+      assert.equal(coSign(1), 2)
+    }))
+
+  it('does not take away the question about missing files', () =>
+    withClerk(async ({ entry, file, accept, bring, sign, coSign }) => {
+      const [ada, cy] = [await entry('ada'), await entry('cy')]
+      const files = [file(1, [ada, await entry('ben'), cy]), file(3, [ada, await entry('ben', 2000), cy])]
+      await accept(5, files)
+      assert.match(await bring(...files), QUESTION)
+      await sign()
+      assert.equal(coSign(1), undefined)
+    }))
+
+  it('does not hide a group whose voters are all in a missing file', () =>
+    withClerk(async ({ entry, file, accept, bring }) => {
+      const cy = await entry('cy')
+      const files = [file(1, [cy]), file(3, [cy])]
+      await accept(5, files)
+      assert.match(await bring(...files), QUESTION)
+    }))
+
+  it('keeps its register when a later file puts another name beside a key', () =>
+    withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
+      const open = keys()
+      const early = file(3, [await entry('cy', 900, 'c', open)], CLOSES_AT)
+      const files = [file(1, []), file(2, []), early]
+      await accept(5, files)
+      await bring(...files)
+      assert.deepEqual(await paperPeople(), ['Cy'])
+      await bring(file(3, [await entry('hal', 900, 'c', open)]))
+      assert.deepEqual(await paperPeople(), ['Cy'])
+    }))
+
+  it('gives no names for a group that was accepted from other files, and the desk says so', () =>
+    withClerk(async ({ entry, file, accept, bring, paperPeople }) => {
+      const both = [await entry('ada'), await entry('cy')]
+      const honest = [file(1, both), file(2, both)]
+      const [withBen, withHal] = [file(3, [await entry('ben')]), file(3, [await entry('hal')])]
+      await accept(1, [...honest, withBen])
+      await accept(5, [...honest, withHal])
+      assert.match(await bring(...honest, withBen, withHal), /accepted a list that does not follow/)
+      // The order of the fingerprints decides which of the two groups has its register.
+      assert.match(String(await paperPeople()), /^(Ada,Ben|Cy,Hal)$/)
+    }))
+})

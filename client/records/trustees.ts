@@ -179,7 +179,7 @@ export function ceremonyText(election: ElectionWithCeremony): string {
   if (others.length > 0) whom.push(`${namesText(election, others)} until ${isoTime(deadline)}`)
   if (mandatory.length > 0) {
     const opening = isoTime(record.draft.opensAt)
-    whom.push(`${namesText(election, mandatory)} (mandatory) until the opening at ${opening}`)
+    whom.push(`${namesText(election, mandatory)} (mandatory) until the opening at ${opening} at the latest`)
   }
   return `${which} is at ${stepText(ceremony)}, waits for ${whom.join(', and for ')}`
 }

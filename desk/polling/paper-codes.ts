@@ -100,7 +100,8 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (value.isStruckOff) return refuse({ code: t.again })
   const credential = toHex(read.credential)
   const known = ownerOfCode((await paperPeopleOf(election)) ?? [], credential)
-  const code = sent.text('code')
+  // A code may have any amount of white space, which could make the file for the other registrars unreadable.
+  const code = sent.text('code').replace(/\s+/g, '')
   const voter = known ?? { name: t.voter(credential.slice(0, 8)), about: station, credential, code }
   const hasTickets = situation.election!.record.tickets !== undefined
   let fault: string | undefined

@@ -133,7 +133,8 @@ export class Agreement {
       return 'ignore'
     }
     if (height > next) sync.noteHeight(from, height - 1)
-    if (height > next + MAX_HEIGHTS_AHEAD) return 'ignore'
+    // If the set of this height can still change, the message's key may have no seat then. Ask before any wait.
+    if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isCertain(height)) return 'ignore'
     const block = blockOf(decoded.value, envelope.value.block)
     if (!block.ok) return 'reject'
     const round = this.#runner.roundAt(height)

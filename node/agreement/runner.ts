@@ -115,14 +115,12 @@ export class Runner {
     ]
   }
 
-  /** Takes an authentic message with its block. `ignore` if the core drops it or this node cannot judge it now. */
+  /** Takes a message that is authentic under a certain validator set, with its block. `ignore` if the core drops it or this node cannot judge it now. */
   async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<Outcome> {
     const { height } = message.signed.statement
     const next = this.#dependencies.chain.height() + 1
     if (height < next || this.#isStopped) return 'ignore'
     const { validatorSets } = this.#options
-    // The set of this height can still change, and the message's key may then have no seat.
-    if (!validatorSets.isCertain(height)) return 'ignore'
     // The core does not check a statement that it knows, but other nodes would reject what this one forwards.
     if (isFlawed(message, validatorSets.at(height).keys.length)) return 'reject'
     if (height > next || this.#run?.height !== height || !this.#isAllowed) {

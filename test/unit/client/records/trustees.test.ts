@@ -80,7 +80,7 @@ describe('what an election waits for, in words', () => {
     const draft = aDraft(TRUSTEES)
     const stage = { chain: aDraftedChain(draft), draft }
     const mandatoryPart = (): string => partText(readOf(stage.chain), 0)
-    const opening = `validator 1 (mandatory) until the opening at ${iso(draft.opensAt)}`
+    const opening = `validator 1 (mandatory) until the opening at ${iso(draft.opensAt)} at the latest`
     for (const [step, part] of [
       ['commitments', 'commitment'],
       ['dealings', 'key'],
@@ -214,7 +214,7 @@ describe('what an election waits for, in words', () => {
   it('knows elections whose trustees are all mandatory', () => {
     const chain = aDraftedChain(aDraft())
     const read = readOf(chain)
-    const until = `validator 1, validator 2 (mandatory) until the opening at ${iso(aDraft().opensAt)}`
+    const until = `validator 1, validator 2 (mandatory) until the opening at ${iso(aDraft().opensAt)} at the latest`
     assert.equal(waitingText(read), `the key ceremony is at step 1 of 2 (commitments), waits for ${until}`)
     assert.deepEqual(ceremonyView(read), { attempt: 1, step: 'commitments', faults: [] })
     assert.equal(thresholdText(read), 'validator 1 and validator 2')

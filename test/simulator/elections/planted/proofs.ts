@@ -29,7 +29,8 @@ export const PROOFS: readonly PlantedBug[] = [
     edits: [{ file: 'ledger/mixing.ts', find: '(factorProof !== undefined &&\n', replace: '(false &&\n' }],
     convictedBy: ['result'],
     profile: 'false-factor',
-    seeds: SEEDS,
+    // A ranked election comes first here. In an exchange the same bug spoils the roll, which `ending` notices.
+    seeds: { from: 4, count: 40 },
   },
   {
     name: 'second-ceremony-gives-the-key',

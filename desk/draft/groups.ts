@@ -4,16 +4,18 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { ok, type Refusal, type Result } from '../../base/index.ts'
+import { ok, type Refusal, type Result, toHex } from '../../base/index.ts'
 import type { ElectionDraft } from '../../ledger/index.ts'
 import { type DraftSurroundings, readDraft } from '../../office/drafts/draft-file.ts'
 import { withoutExchange } from '../../office/drafts/exchange-field.ts'
 import { identifiedDrafts, readPollDraft } from '../../office/drafts/poll-file.ts'
 import { orFail } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
+import { membersOf } from '../elections/members.ts'
 import { ElectionFolder } from '../folder/election.ts'
 import type { DeskFolder } from '../folder/folder.ts'
 import { JsonFile } from '../folder/json-file.ts'
+import type { Town } from '../network/town.ts'
 import { keepProofreader, proofreaderOf } from '../trial/record.ts'
 import type { DraftContent } from './content.ts'
 
@@ -40,13 +42,18 @@ function groupsFile({ path }: ElectionFolder): JsonFile<Groups> {
   return new JsonFile(join(path, 'groups.json'), GROUPS, { version: 1 })
 }
 
-/** Returns the id of the poll that was made from a draft; undefined if the network does not have all its elections. */
-export async function publishedPoll(
-  folder: ElectionFolder,
-  known: ReadonlySet<string>,
-): Promise<string | undefined> {
-  const { poll, elections } = await groupsFile(folder).read()
-  return poll !== '' && elections.every((uuid) => known.has(uuid)) ? poll : undefined
+/**
+ * Returns the id of the poll that was made from a draft; undefined if the network does not have all its elections.
+ * The id is a hash over the administrator's key too, so elections of another administrator do not count.
+ */
+export async function publishedPoll(folder: ElectionFolder, town: Town): Promise<string | undefined> {
+  const { poll } = await groupsFile(folder).read()
+  return poll !== '' && (await membersOf(town, poll)) !== undefined ? poll : undefined
+}
+
+/** Returns the uuids under which the groups of a draft were sent; none before that. */
+export async function sentGroups(folder: ElectionFolder): Promise<readonly string[]> {
+  return (await groupsFile(folder).read()).elections
 }
 
 /** The file of a poll for the command: the draft without its id, because the ids of a poll follow from its content. */
@@ -91,8 +98,10 @@ export async function preparePoll(
   const keep = async (): Promise<void> => {
     const { electorates: _, ...common } = draft
     const proofreader = await proofreaderOf(folder)
+    const publisher = toHex(origin.administrator)
     for (const { uuid, name } of drafts) {
       const group = new ElectionFolder(desk, uuid)
+      await group.journal.change((journal) => ({ ...journal, publisher }))
       await group.draft.change(() => ({ ...common, uuid, name }))
       await keepProofreader(group, proofreader)
     }

@@ -54,6 +54,7 @@ export async function sendDraft(visit: Visit, election: ElectionVisit, person: D
     throw error
   } finally {
     town!.forget(uuid)
+    for (const group of poll?.drafts ?? []) town!.forget(group.uuid)
   }
 }
 

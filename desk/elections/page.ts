@@ -7,6 +7,7 @@ import { ElectionFolder, electionsIn } from '../folder/election.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
 import { dueLists } from '../polling/attendance-file.ts'
 import { timeText } from '../times.ts'
+import { membersAmong } from './members.ts'
 import { type Entry, entriesOf, phaseText } from './poll.ts'
 
 export const electionsPage: Page = {
@@ -18,11 +19,10 @@ export const electionsPage: Page = {
     const published = withoutExchanges(reading.value ?? [])
     const known = new Set(published.map(({ uuid }) => uuid))
     const local = (await electionsIn(folder)).filter((uuid) => !known.has(uuid))
-    const drafts = await Promise.all(local.map((uuid) => draftRow(visit, uuid, known)))
+    const entries = entriesOf(published, await membersAmong(town!, published))
+    const drafts = await Promise.all(local.map((uuid) => draftRow(visit, uuid)))
     const rowsIn = (phases: readonly ElectionSummary['phase'][]): readonly Html[] =>
-      entriesOf(published)
-        .filter(({ first }) => phases.includes(first.phase))
-        .map((entry) => row(visit, entry))
+      entries.filter(({ first }) => phases.includes(first.phase)).map((entry) => row(visit, entry))
     const groups: readonly (readonly [string, readonly (Html | undefined)[]])[] = [
       [t.groups.open, rowsIn(['open'])],
       [t.groups.coming, [...drafts, ...rowsIn(['draft', 'frozen'])]],
@@ -48,15 +48,11 @@ function withoutExchanges(all: readonly ElectionSummary[]): readonly ElectionSum
   return all.filter(({ uuid }) => !exchanges.has(uuid))
 }
 
-async function draftRow(
-  { texts, folder }: Visit,
-  uuid: string,
-  known: ReadonlySet<string>,
-): Promise<Html | undefined> {
+async function draftRow({ texts, folder, town }: Visit, uuid: string): Promise<Html | undefined> {
   const election = new ElectionFolder(folder, uuid)
   // A registrar's desk can have files of an election that others drafted. Those of a group come from the draft of its poll.
   if (pollIdIn(uuid) !== undefined || !(await election.hasDraft())) return undefined
-  if ((await publishedPoll(election, known)) !== undefined) return undefined
+  if ((await publishedPoll(election, town!)) !== undefined) return undefined
   const { name } = await election.draft.read()
   return rowOf(uuid, name || texts.elections.unnamed, texts.elections.isDraft)
 }

@@ -5,6 +5,7 @@ import { linkTo, type Screen, type Visit } from '../page.ts'
 import { tasksOf } from '../tasks/index.ts'
 import type { Texts } from '../texts/en.ts'
 import { dateText } from '../times.ts'
+import { membersOf } from './members.ts'
 import { visitElection } from './situation.ts'
 
 /** The tasks of so many groups are read for the page of a poll. The page of a larger one shows their phases alone. */
@@ -35,14 +36,18 @@ const ORDER: readonly ElectionSummary['phase'][] = [
   'tallied',
 ]
 
-/** Puts the elections of each poll together, in the order of the network's list. */
-export function entriesOf(elections: readonly ElectionSummary[]): readonly Entry[] {
+/** Puts the verified `members` of each poll together, in the order of the network's list. */
+export function entriesOf(
+  elections: readonly ElectionSummary[],
+  members: ReadonlySet<string>,
+): readonly Entry[] {
   const byId = new Map<string, ElectionSummary[]>()
   for (const election of elections) {
-    const id = pollIdIn(election.uuid) ?? election.uuid
-    byId.set(id, [...(byId.get(id) ?? []), election])
+    // An ordinary election can have the id of a poll as its uuid.
+    const key = members.has(election.uuid) ? `poll ${pollIdIn(election.uuid)}` : election.uuid
+    byId.set(key, [...(byId.get(key) ?? []), election])
   }
-  return [...byId].map(([id, all]): Entry => {
+  return [...byId.values()].map((all): Entry => {
     const phase = ORDER.find((one) => all.some((election) => election.phase === one))
     const first = all.find((election) => election.phase === phase) ?? all[0]!
     if (all.length === 1) return { id: first.uuid, name: first.name, first, groups: [] }
@@ -50,7 +55,7 @@ export function entriesOf(elections: readonly ElectionSummary[]): readonly Entry
     const groups = all
       .toSorted((a, b) => (a.uuid < b.uuid ? -1 : 1))
       .map((election) => ({ name: election.name.slice(name.length + 2), election }))
-    return { id, name, first, groups }
+    return { id: pollIdIn(first.uuid)!, name, first, groups }
   })
 }
 
@@ -67,7 +72,8 @@ export async function pollScreen(visit: Visit, id: string): Promise<Screen | und
   const { texts, town } = visit
   const t = texts.elections
   const elections = (await town!.elections()).value ?? []
-  const entry = entriesOf(elections).find((one) => one.id === id)
+  const members = new Set(await membersOf(town!, id))
+  const entry = entriesOf(elections, members).find((one) => one.id === id && one.groups.length > 0)
   if (entry === undefined) return undefined
   const { name, groups } = entry
   const isRead = groups.length <= GROUPS_READ_MAX

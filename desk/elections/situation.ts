@@ -1,6 +1,6 @@
 /** Gathers what the pages of one election need: its files, its certified record and the clerk's offices. */
 import { stat } from 'node:fs/promises'
-import { toHex } from '../../base/index.ts'
+import { type Refusal, toHex } from '../../base/index.ts'
 import type { CertifiedElection } from '../../client/index.ts'
 import { isUuid, payloadHash } from '../../election/index.ts'
 import { readText } from '../../office/files.ts'
@@ -8,7 +8,7 @@ import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
 import type { Html } from '../../office/report/html.ts'
 import { isPutAway } from '../afterwards/journal.ts'
 import { accessOf } from '../draft/content.ts'
-import { publishedPoll } from '../draft/groups.ts'
+import { publishedPoll, sentGroups } from '../draft/groups.ts'
 import { mistakesOf } from '../draft/mistakes.ts'
 import { countedIn, exchangesWithVoters } from '../enrolment/counted.ts'
 import { ElectionFolder, type Journal } from '../folder/election.ts'
@@ -84,7 +84,7 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     ...{ administrator: keyOf('administrator'), registrar: keyOf('registrar') },
     nameOf: (key) => offices.value?.nameOf('registrar', key) ?? toHex(key).slice(0, 16),
   }
-  const poll = draft.electorates && (await publishedPoll(folder, await knownElections(visit)))
+  const poll = draft.electorates && (await publishedPoll(folder, town!))
   return {
     uuid,
     folder,
@@ -98,20 +98,38 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
 }
 
 /** Hides an election that another administrator has drafted under the uuid of this desk's draft. */
-function unlessTaken(read: Reading<CertifiedElection>, { publisher }: Journal): Reading<CertifiedElection> {
+function unlessTaken(read: Reading<CertifiedElection>, journal: Journal): Reading<CertifiedElection> {
   const { value, ...withoutElection } = read
-  const isTaken =
-    value !== undefined && publisher !== undefined && toHex(value.record.administrator) !== publisher
-  return isTaken ? withoutElection : read
+  return isTaken(value, journal) ? withoutElection : read
+}
+
+function isTaken(election: CertifiedElection | undefined, { publisher }: Journal): boolean {
+  return (
+    election !== undefined && publisher !== undefined && toHex(election.record.administrator) !== publisher
+  )
+}
+
+/** Says which administrator has taken the uuid of this desk's draft, or of one of its groups. Undefined if none has. */
+export async function takenId(
+  { town }: Visit,
+  { uuid, folder, journal, reading }: ElectionVisit,
+): Promise<Refusal<'id-taken'> | undefined> {
+  if (reading.value !== undefined || journal.publisher === undefined) return undefined
+  const listed = new Set((await town!.elections()).value?.map((one) => one.uuid))
+  for (const sent of [uuid, ...(await sentGroups(folder))].filter((one) => listed.has(one))) {
+    const { value, problem } = await town!.election(sent)
+    if (value !== undefined && isTaken(value, journal)) {
+      const key = toHex(value.record.administrator)
+      return { code: 'id-taken', detail: `the administrator with the key ${key} took the id ${sent} first` }
+    }
+    if (problem !== undefined) break
+  }
+  return undefined
 }
 
 /** Says why there is no certified record to show. */
 export function whyNoRecord({ texts }: Visit, { reading }: ElectionVisit): string {
   return reading.problem === undefined ? texts.elections.obstacles['not-published'] : texts.errors['no-peer']!
-}
-
-async function knownElections({ town }: Visit): Promise<ReadonlySet<string>> {
-  return new Set((await town!.elections()).value?.map(({ uuid }) => uuid))
 }
 
 const hashes = new Map<string, { readonly version: string; readonly hash: string }>()

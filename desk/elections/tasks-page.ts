@@ -4,12 +4,13 @@ import { foreign, type Html, html } from '../../office/report/html.ts'
 import { button, form, hidden, readyText } from '../frame/parts.ts'
 import { namesText } from '../names.ts'
 import { linkTo, type Page, type Screen, type Visit } from '../page.ts'
+import { problemHtml } from '../problem.ts'
 import { type DeskFiles, type Task, type TaskId, tasksOf } from '../tasks/index.ts'
 import { dateText, timeText } from '../times.ts'
 import { filesHtml } from '../voters/files.ts'
 import { newId } from './new.ts'
 import { pollScreen } from './poll.ts'
-import { type ElectionVisit, visitElection } from './situation.ts'
+import { type ElectionVisit, takenId, visitElection } from './situation.ts'
 
 export const electionPage: Page = {
   path: 'election',
@@ -18,7 +19,14 @@ export const electionPage: Page = {
     if (isPollId(uuid)) return (await pollScreen(visit, uuid)) ?? unknownElection(visit)
     const election = await visitElection(visit, uuid)
     if (election?.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
-    return election === undefined ? unknownElection(visit) : screenOf(visit, election)
+    if (election === undefined) return unknownElection(visit)
+    const screen = screenOf(visit, election)
+    const taken = await takenId(visit, election)
+    if (taken === undefined) return screen
+    return {
+      ...screen,
+      body: html`<div class="panel">${problemHtml(visit.texts, taken)}</div>${screen.body}`,
+    }
   },
 }
 

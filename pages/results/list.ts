@@ -20,7 +20,7 @@ const GROUPS: Readonly<Record<ElectionSummary['phase'], Group>> = {
 }
 
 /** An election or a poll. */
-interface Entry {
+export interface Entry {
   readonly id: string
   readonly name: string
   readonly group: Group
@@ -51,17 +51,23 @@ export function listScreen(words: Words, elections: readonly ElectionSummary[]):
   return { title: texts.elections, body: [element('p', {}, texts.about), search, ...lists, recountLink] }
 }
 
-/** Puts the newest elections first. Only the poll's own page verifies that its electorates belong together. */
-function entriesOf(elections: readonly ElectionSummary[]): readonly Entry[] {
+/**
+ * Puts the newest elections first. Only the poll's own page verifies that its electorates belong together. Here a poll
+ * has the name and times of its first electorate, which no other administrator can add later.
+ */
+export function entriesOf(elections: readonly ElectionSummary[]): readonly Entry[] {
   const byId = new Map<string, ElectionSummary[]>()
   const exchanges = [...exchangesAmong(elections.map(({ uuid }) => uuid))]
   const hidden = new Set(exchanges.map(([exchange]) => exchange))
   for (const election of elections.filter(({ uuid }) => !hidden.has(uuid))) {
-    const id = pollIdIn(election.uuid) ?? election.uuid
-    byId.set(id, [...(byId.get(id) ?? []), election])
+    // An ordinary election can have the id of a poll as its uuid.
+    const poll = pollIdIn(election.uuid)
+    const key = poll === undefined ? election.uuid : `poll ${poll}`
+    byId.set(key, [...(byId.get(key) ?? []), election])
   }
-  return [...byId]
-    .map(([id, [first, ...others]]): Entry => {
+  return [...byId.values()]
+    .map((all): Entry => {
+      const [first, ...others] = [...all].sort((a, b) => (a.uuid < b.uuid ? -1 : 1))
       const { uuid, name, phase } = first!
       const own = exchanges.flatMap(([exchange, of]) => (of === uuid ? [exchange] : []))
       const common = { first: first!, electorates: 1 + others.length, exchanges: own }
@@ -69,7 +75,7 @@ function entriesOf(elections: readonly ElectionSummary[]): readonly Entry[] {
         ? { ...common, id: uuid, name, group: GROUPS[phase] }
         : {
             ...common,
-            id,
+            id: pollIdIn(uuid)!,
             name: name.replace(/: [^:]*$/, ''),
             group: GROUPS[leastAdvanced([first!, ...others])],
           }

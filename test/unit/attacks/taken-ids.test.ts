@@ -1,8 +1,19 @@
 /** Another administrator sees a draft on its way, and gets a draft of its own with the same uuid into a block first. */
 import { strict as assert } from 'node:assert'
-import { NEWEST_VERSION, type Transaction } from '../../../ledger/index.ts'
+import { toHex } from '../../../base/index.ts'
+import {
+  type ElectionSummary,
+  electorateUuid,
+  liveElections,
+  NEWEST_VERSION,
+  pollIdIn,
+  type Transaction,
+} from '../../../ledger/index.ts'
+import { entriesOf } from '../../../pages/results/list.ts'
+import type { Network } from '../../../pages/results/network.ts'
+import { observe } from '../../../pages/results/observing.ts'
 import { withChainCommands } from '../../support/chain-commands.ts'
-import { atADesk, PASSPHRASE } from '../../support/desk.ts'
+import { atADesk, type Browser, PASSPHRASE } from '../../support/desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from '../../support/desk-drafts.ts'
 import { aTrustee, extend, keyOf, signed, type TestChain } from '../../support/ledger-builders.ts'
 import { aNewestChain } from '../../support/newest-chain.ts'
@@ -13,9 +24,9 @@ opensAt: +200h
 closesAt: +300h
 `
 
-function takeId(chain: TestChain, seen: Transaction | undefined): void {
+function takeId(chain: TestChain, seen: Transaction | undefined, uuid?: string): void {
   assert.ok(seen?.kind === 'draft')
-  const draft = { ...seen.draft, name: 'Demolition' }
+  const draft = { ...seen.draft, uuid: uuid ?? seen.draft.uuid, name: 'Demolition' }
   const body = { kind: 'draft', draft, administrator: keyOf('administrator 2') } as const
   extend(chain, [signed(chain.networkId, body, 'administrator 2')])
 }
@@ -56,4 +67,78 @@ describe('an administrator whose uuid another one has taken', () => {
       },
       { protocolVersion: NEWEST_VERSION, administrators: 2, sent: ([draft], chain) => takeId(chain, draft) },
     ))
+})
+
+describe('a poll among whose ids another administrator drafts an election', () => {
+  const network = { protocolVersion: NEWEST_VERSION, administrators: 2 }
+  const groups = { lists: 'several', groups: 'Athens\nPiraeus\nMarathon' }
+  const warning = new RegExp(`That election is not yours.*${toHex(keyOf('administrator 2'))}`, 's')
+  const publish = (browser: Browser, election: string): ReturnType<Browser['send']> =>
+    browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
+
+  it('is not published if a group was taken, and the desk names the key', () =>
+    atADesk(
+      async ({ browser, chain, restart }) => {
+        const election = await aDraftAtTheDesk(browser, groups)
+        assert.match((await publish(browser, election)).text, warning)
+        const taken = liveElections(chain.state).find(({ draft }) => draft.name === 'Demolition')!.draft.uuid
+        const again = await restart()
+        for (const uuid of [election, taken]) {
+          const { text } = await again.open(`election?election=${uuid}`)
+          assert.match(text, warning)
+          assert.doesNotMatch(text, /Demolition/)
+        }
+        assert.doesNotMatch((await again.open('elections')).text, /groups of voters/)
+      },
+      {
+        ...network,
+        sent: (batch, chain) => {
+          const seen = batch.find((one) => one.kind === 'draft' && one.draft.name.endsWith('Piraeus'))
+          if (seen !== undefined) takeId(chain, seen)
+        },
+      },
+    ))
+
+  it('gains no group at the desk', () => {
+    let seen: Transaction | undefined
+    return atADesk(
+      async ({ browser, chain, restart }) => {
+        await publish(browser, await aDraftAtTheDesk(browser, groups))
+        const id = pollIdIn(liveElections(chain.state)[0]!.draft.uuid)!
+        for (const uuid of [electorateUuid(id, 3), `${id}zz`, id]) takeId(chain, seen, uuid)
+        const again = await restart()
+        assert.match((await again.open(`election?election=${id}`)).text, /3 groups answer/)
+        assert.match((await again.open('elections')).text, /3 groups of voters/)
+      },
+      {
+        ...network,
+        sent: ([first]) => {
+          seen ??= first
+        },
+      },
+    )
+  })
+
+  it("keeps its name in the observers' list", () => {
+    const id = 'A'.repeat(28)
+    const uuids = [`${id}zz`, id, electorateUuid(id, 0), electorateUuid(id, 1)]
+    const names = ['Demolition: all', 'Demolition', 'Pool: Athens', 'Pool: Piraeus']
+    const listed = uuids.map((uuid, i) => ({ uuid, name: names[i], phase: 'draft' }) as ElectionSummary)
+    assert.deepEqual(
+      entriesOf(listed).map(({ name }) => name),
+      ['Demolition', 'Pool'],
+    )
+  })
+
+  it('is not replaced for observers by an election with its id when it cannot be read', async () => {
+    const errorAfter = (code: string): Promise<unknown> => {
+      const refusing = (error: object) => async () => ({ ok: false, error })
+      const other = refusing({ code: 'no-peer', detail: 'the election' })
+      const client = { poll: refusing({ code, detail: 'the poll' }), election: other, genesis: other }
+      return observe({ client } as unknown as Network, 'A'.repeat(28), () => assert.fail())
+    }
+    await assert.rejects(errorAfter('no-peer'), /the poll/)
+    await assert.rejects(errorAfter('result-wrong'), /the poll/)
+    await assert.rejects(errorAfter('unknown-election'), /the election/)
+  })
 })

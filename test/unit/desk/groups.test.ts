@@ -78,11 +78,14 @@ describe('several groups of voters', () => {
   it('are one entry in the list of elections, in the phase that says most', () => {
     const about = { opensAt: 0, closesAt: 1, phase: 'tallied' } as unknown as ElectionSummary
     const id = 'A'.repeat(28)
-    const entries = entriesOf([
-      { ...about, uuid: `${id}12`, name: 'Pool: part 2: Piraeus', phase: 'open' },
-      { ...about, uuid: 'AAAAAAAAAAAAAA', name: 'Bridge: old' },
-      { ...about, uuid: `${id}11`, name: 'Pool: part 2: Athens' },
-    ])
+    const entries = entriesOf(
+      [
+        { ...about, uuid: `${id}12`, name: 'Pool: part 2: Piraeus', phase: 'open' },
+        { ...about, uuid: 'AAAAAAAAAAAAAA', name: 'Bridge: old' },
+        { ...about, uuid: `${id}11`, name: 'Pool: part 2: Athens' },
+      ],
+      new Set([`${id}11`, `${id}12`]),
+    )
     assert.deepEqual(
       entries.map((entry) => [entry.name, entry.first.phase, ...entry.groups.map((group) => group.name)]),
       [

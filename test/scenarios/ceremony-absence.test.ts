@@ -27,7 +27,7 @@ function overheard(network: NodeNetwork, index: number): { transport: Transport;
     },
   })
   const request: Transport['request'] = async function* (...call) {
-    await sleep(network.clock, 200)
+    await sleep(network.clock, 200, call[3])
     yield* quick.request(...call)
   }
   return { transport: { ...quick, request }, kinds }

@@ -14,11 +14,13 @@ import {
 } from '@chainsafe/libp2p-gossipsub'
 import { fromHex, sha256HexOf, toHex, utf8 } from '../base/index.ts'
 import { createDeadline } from './deadline.ts'
+import { meterFrames, type Reading } from './gossip-frames.ts'
 import { type Opening, separateOpenings } from './gossip-openings.ts'
 import { hearKeptCopies, type Receiving } from './kept-copies.ts'
 import * as limits from './limits.ts'
 import { topicName } from './names.ts'
 import { TOPIC_LIMITS } from './protocols.ts'
+import { monotonic } from './tuning.ts'
 import {
   type GossipHandler,
   type IsKept,
@@ -157,7 +159,7 @@ function gossipOptions(
 }
 
 /** Members of gossipsub's class that are missing from its published interface. */
-export interface Validating extends Sending, Receiving, Opening {
+export interface Validating extends Sending, Receiving, Opening, Reading {
   reportMessageValidationResult(id: string, from: PeerName, result: TopicValidatorResult): void
   readonly backoff: Memory
   readonly score: { readonly deliveryRecords: Memory }
@@ -211,6 +213,7 @@ export function createGossip(
   onVerdict: (from: PeerName, topic: Topic, verdict: Verdict) => void,
   onOverflow: (from: PeerName, topic: Topic) => void,
   isKept: IsKept = () => false,
+  onBroken: (from: PeerName, reason: string) => void = () => undefined,
 ): Gossip {
   const topicOf = new Map(TOPICS.map((topic) => [topicName(networkId, topic), topic]))
   const queues = new Map<Topic, ReturnType<typeof createVerdictQueue>>()
@@ -219,6 +222,7 @@ export function createGossip(
   const forwarding = new Set<ReturnType<typeof setTimeout>>()
 
   separateOpenings(pubsub)
+  meterFrames(pubsub, isKept, onBroken, monotonic)
   sendVotesFirst(pubsub, topicName(networkId, 'transactions'))
   const votes = topicName(networkId, 'consensus')
 

@@ -116,6 +116,7 @@ class Libp2pHost implements Libp2pTransport {
           options.onOverflow?.(topic)
         },
         this.isKept,
+        (from, reason) => this.penalise(from, BROKEN_FRAME_POINTS, reason),
       )
   }
 

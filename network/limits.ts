@@ -115,6 +115,20 @@ export const MAX_STATEMENT_BYTES = 128
 // ---- gossip --------------------------------------------------------------------------------------------------------------------
 /** One gossip frame. It carries several messages in the answer to an IWANT request. A peer that exceeds it loses its connection for a moment. */
 export const MAX_GOSSIP_FRAME_BYTES: number = 16 * MIB
+/** Fields of one frame at all depths. Gossipsub sends at most about 40,000: 5,000 messages and 20,000 ids. */
+export const MAX_GOSSIP_FRAME_FIELDS = 50_000
+/** The name of a topic in a frame. Ours have about 100 bytes. */
+export const MAX_TOPIC_NAME_BYTES = 1024
+/** The work of reading a frame is this number plus the number of its fields. */
+export const GOSSIP_FRAME_WORK = 10
+/** The work that a peer may cause in a second: 15,000 messages, each in its own frame. Kept peers have no limit. */
+export const GOSSIP_WORK_PER_SECOND = 200_000
+/** The work that a peer may cause at once, because frames pile up while a node or a connection stalls. */
+export const GOSSIP_BURST_WORK: number = 5 * GOSSIP_WORK_PER_SECOND
+/** The work after which a peer's frames wait for the event loop. It takes some milliseconds. */
+export const GOSSIP_TURN_WORK = 10_000
+/** Received bytes of a gossip stream that wait to be read. Above this, the stream is cut without a penalty. */
+export const MAX_GOSSIP_UNREAD_BYTES: number = 2 * MAX_GOSSIP_FRAME_BYTES
 /** Gossip that waits for a slow peer. Further batches are dropped. If other messages exceed it, the peer is disconnected, and starts with empty buffers when it comes back. */
 export const MAX_GOSSIP_OUTBOUND_BYTES: number = 32 * MIB
 /** The time in which a peer must agree to our gossip stream. It is as long as that for identifying. */

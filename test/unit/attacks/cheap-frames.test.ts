@@ -1,0 +1,104 @@
+/** Gossip frames that cost their sender a few bytes, and their receiver much work. */
+import assert from 'node:assert/strict'
+import { fieldsOf } from '../../../network/gossip-fields.ts'
+import { meterFrames, type Reading } from '../../../network/gossip-frames.ts'
+import * as limits from '../../../network/limits.ts'
+
+const varint = (n: number): number[] => (n < 128 ? [n] : [(n % 128) | 128, ...varint(Math.floor(n / 128))])
+const field = (number: number, ...parts: readonly Uint8Array[]): Buffer => {
+  const body = Buffer.concat(parts)
+  return Buffer.concat([Buffer.from([8 * number + 2, ...varint(body.length)]), body])
+}
+const times = (count: number, bytes: Uint8Array): Buffer => Buffer.alloc(count * bytes.length, bytes)
+const EMPTY = new Uint8Array()
+const TOPIC = Buffer.from('topic')
+const IDS = times(5000, field(1, new Uint8Array(32)))
+const BURST = limits.GOSSIP_BURST_WORK / limits.GOSSIP_FRAME_WORK
+
+/** A stand-in for gossipsub that counts frames. Its clock moves by `msPerFrame` with each of them. */
+function aReader(isKept: boolean, msPerFrame = 0) {
+  const seen = { frames: 0, aborted: 0, penalised: 0 }
+  const stream = Object.assign(new EventTarget(), { abort: () => seen.aborted++ })
+  let source: AsyncIterable<Uint8Array>
+  let done = Promise.resolve()
+  const pubsub: Reading = {
+    createInboundStream: (peer) => {
+      done = pubsub.pipePeerReadStream(peer, source)
+    },
+    pipePeerReadStream: async (_, frames) => {
+      for await (const _frame of frames) seen.frames++
+    },
+  }
+  meterFrames(
+    pubsub,
+    () => isKept,
+    () => seen.penalised++,
+    () => seen.frames * msPerFrame,
+  )
+  const read = (count: number, frame: Uint8Array, arriving = 0): Promise<void> => {
+    source = (async function* () {
+      for (let i = 0; i < count; i++) {
+        const data = { byteLength: arriving }
+        if (arriving > 0) stream.dispatchEvent(Object.assign(new Event('message'), { data }))
+        yield frame
+      }
+    })()
+    pubsub.createInboundStream({}, stream as never)
+    return done
+  }
+  return { seen, read }
+}
+
+describe('cheap gossip frames', () => {
+  it('a stranger that floods empty frames loses its stream and gets points, also over several streams', async () => {
+    const { seen, read } = aReader(false)
+    await read(BURST - 1, EMPTY)
+    await read(100, EMPTY)
+    assert.deepEqual(seen, { frames: BURST, aborted: 1, penalised: 1 })
+  })
+
+  it('a kept peer that floods is never penalised, and other work goes on meanwhile', async () => {
+    const { seen, read } = aReader(true)
+    const before = new Promise((resolve) => setImmediate(() => resolve(seen.frames)))
+    await read(BURST + 100, EMPTY)
+    assert.ok(Number(await before) <= limits.GOSSIP_TURN_WORK / limits.GOSSIP_FRAME_WORK)
+    assert.deepEqual(seen, { frames: BURST + 100, aborted: 0, penalised: 0 })
+  })
+
+  it('a peer may send 10,000 messages a second for as long as it likes', async () => {
+    const { seen, read } = aReader(false, 0.1)
+    await read(BURST, field(2, field(2, TOPIC), field(4, TOPIC)))
+    assert.deepEqual(seen, { frames: BURST, aborted: 0, penalised: 0 })
+  })
+
+  it('the unread frames of a kept peer cannot fill the memory', async () => {
+    const { seen, read } = aReader(true)
+    await read(100, EMPTY, limits.MAX_GOSSIP_FRAME_BYTES)
+    assert.deepEqual(seen, { frames: 2, aborted: 1, penalised: 0 })
+  })
+
+  it('the fullest frame that gossipsub sends passes', () => {
+    const messages = times(5000, field(2, field(1, TOPIC), field(2, TOPIC), field(4, TOPIC)))
+    const offers = times(3, field(1, field(1, TOPIC), times(5000, field(2, TOPIC))))
+    const prune = field(4, field(1, TOPIC), Buffer.from([24, 5]))
+    const subscription = field(1, Buffer.from([8, 1]), field(2, TOPIC))
+    const frame = Buffer.concat([subscription, messages, field(3, offers, field(2, IDS), prune)])
+    assert.equal(fieldsOf(frame), 40_014)
+  })
+
+  const BROKEN: Readonly<Record<string, Uint8Array>> = {
+    'two control fields': times(2, field(3)),
+    'many full lists of ids': field(3, times(11, field(2, IDS))),
+    'a very long topic': field(1, field(2, new Uint8Array(2000))),
+    'a control field that poses as a number': Buffer.from([24, 2, 18, 0]),
+    'a field that is longer than its parent': Buffer.from([26, 2, 18, 2, 10, 0]),
+    'a group of unknown fields': Buffer.from([75, 76]),
+  }
+  for (const [what, frame] of Object.entries(BROKEN)) {
+    it(`a frame with ${what} is not decoded, and costs points`, async () => {
+      const { seen, read } = aReader(false)
+      await read(2, frame)
+      assert.deepEqual(seen, { frames: 0, aborted: 1, penalised: 1 })
+    })
+  }
+})

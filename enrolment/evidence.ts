@@ -15,7 +15,7 @@ import { unreadable, writeNewFileOf } from '../office/files.ts'
 import type { Book, Kept } from './book.ts'
 import type { DeskSigner } from './desk.ts'
 import { EVIDENCE_LINE_MAX } from './limits.ts'
-import type { Terms } from './terms.ts'
+import { parseExchange, type Terms } from './terms.ts'
 
 /** The first line of a file. */
 export interface EvidenceHead {
@@ -148,6 +148,8 @@ export function parseHead(path: string, text: string): EvidenceHead {
   const { key, terms } = read.data
   if (!isSigned(deskKeyBytes(terms.network, terms.election, key), key.signature, key.registrar))
     throw invalid(path, 'is from a desk whose key no registrar has signed')
+  if (terms.exchanges.some((json) => parseExchange(json) === undefined))
+    throw invalid(path, 'has an exchange that cannot be read')
   return read.data
 }
 

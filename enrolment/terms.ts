@@ -32,12 +32,19 @@ export interface KnownExchange extends Exchange {
 export function exchangesOf({ exchanges }: Pick<Terms, 'exchanges'>): ReadonlyMap<string, KnownExchange> {
   return new Map(
     exchanges.map((json) => {
-      const read = parseAnyElection(json)
-      const stated = read.ok ? exchangeIn(read.value.questions) : undefined
-      assert(read.ok && stated !== undefined, 'terms have exchanges that were read before')
-      return [read.value.uuid, { ...stated, belenios: read.value }] as const
+      const known = parseExchange(json)
+      assert(known !== undefined, 'terms have exchanges that were read before')
+      return [known.belenios.uuid, known] as const
     }),
   )
+}
+
+/** Parses Belenios' JSON of an exchange; undefined if it is none. */
+export function parseExchange(json: string): KnownExchange | undefined {
+  const read = parseAnyElection(json)
+  if (!read.ok) return undefined
+  const stated = exchangeIn(read.value.questions)
+  return stated && { ...stated, belenios: read.value }
 }
 
 /**

@@ -2,6 +2,7 @@
 import { fromHex, toHex } from '../../base/index.ts'
 import { finalFrom } from '../../enrolment/completeness.ts'
 import { LATE_ENTRY_MS } from '../../enrolment/limits.ts'
+import type { ElectionRecord } from '../../ledger/index.ts'
 import type { Desk } from '../../office/desk.ts'
 import { orFail } from '../../office/error.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
@@ -34,6 +35,7 @@ import { dateText, timeText } from '../times.ts'
 import { agreementOf, filesHtml, otherListHtml } from './agreement.ts'
 import { type Counted, countedIn, missingPath, rollPath } from './counted.ts'
 import { bringEvidence, confirmCount, countAgain, type Expected, keepRoll } from './evidence.ts'
+import { keepSigned, type Overlap, otherGroups, overlapOf, overlapOfAll } from './other-groups.ts'
 
 export const enrolmentPage: Page = {
   path: 'enrolment',
@@ -65,6 +67,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   }
   const counted = await countedIn(folder)
   const agreement = counted && (await agreementOf(election, counted))
+  const overlap = counted && agreement?.isToSign ? await overlapOfAll(election, counted) : undefined
   return {
     ...common,
     body: html`${workReport(visit, linkTo('enrolment', { election: uuid }))}
@@ -72,7 +75,8 @@ ${counted === undefined ? undefined : countedHtml(visit, election, counted)}
 ${await otherListHtml(visit, election)}
 ${agreement?.isSigned ? html`<p class="panel">${t.signed}</p>` : undefined}
 ${counted && agreement && filesHtml(visit, election, counted, agreement)}
-${counted && agreement?.isToSign ? signing(visit, election, counted, mistakes) : undefined}
+${overlap?.twice.length ? html`<p class="panel">${t.twice(namesText(texts, overlap.twice))}</p>` : undefined}
+${counted && overlap && signing(visit, election, counted, overlap, mistakes)}
 ${
   !takesFiles(election)
     ? undefined
@@ -142,6 +146,7 @@ function signing(
   { texts, now }: Visit,
   election: ElectionVisit,
   counted: Counted,
+  { isUnknown }: Overlap,
   mistakes: Mistakes,
 ): Html | undefined {
   const { uuid, custody, situation } = election
@@ -164,7 +169,8 @@ function signing(
   return form(
     'enrolment',
     html`${custody}<h2>${t.signTitle}</h2><p>${t.signStory(enrolled)}</p>${hidden('election', uuid)}
-${missing}${isDoubtful(election, counted) ? choices(question, mistakes) : undefined}
+${isUnknown ? html`<p class="panel">${t.groupUnknown}</p>` : undefined}
+${missing}${isUnknown || isDoubtful(election, counted) ? choices(question, mistakes) : undefined}
 ${passphraseField(texts, 'registrar', mistakes)}
 ${actions(button(t.sign, 'sign'))}`,
   )
@@ -191,7 +197,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (seen === undefined || !isSignable(seen, now)) return { goTo: place }
   if (!(await agreementOf(election, seen)).isToSign) return { goTo: place }
   const isComplete = sent.text('complete') === 'yes'
-  if (isDoubtful(election, seen) && !isComplete)
+  if (!isComplete && (isDoubtful(election, seen) || (await overlapOfAll(election, seen)).isUnknown))
     return screenOf(visit, election, { complete: texts.enrolment.incomplete })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
@@ -205,8 +211,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
       const counted = isStale ? await countAgain(folder, expected, quiet(person)) : seen
       if (!isSignable(counted, now) || counted.enrolled !== seen.enrolled) return
       if (isDoubtful(election, counted) && !isComplete) return
-      for (const roll of counted.rolls)
-        await signOnce(visit, roll.election, rollPath(folder, counted, roll), person)
+      await signAll(visit, election, counted, isComplete, person)
       await keepRoll(folder, counted)
       await confirmCount(folder)
       // With the election, the desk forgets what it has read of the exchanges.
@@ -215,6 +220,38 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     passphrase,
   )
   return { goTo: place }
+}
+
+/**
+ * Signs each roll that shares no person with a roll of another group. A new signature can withdraw the one that was
+ * in the way of another roll, so it goes round again.
+ */
+async function signAll(
+  visit: Visit,
+  election: ElectionVisit,
+  counted: Counted,
+  isComplete: boolean,
+  person: Desk,
+): Promise<void> {
+  const readAgain = async ({ draft }: ElectionRecord): Promise<ElectionRecord> =>
+    withNetwork(
+      visit.town!.options,
+      person,
+      async ({ client }) => orFail(await client.election(draft.uuid)).record,
+    )
+  const left = new Set(counted.rolls)
+  let before: number
+  do {
+    before = left.size
+    for (const roll of left) {
+      const others = await Promise.all(otherGroups(election, roll).map(readAgain))
+      const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
+      if (twice.length > 0 || (isUnknown && !isComplete)) continue
+      await keepSigned(election, counted, roll)
+      await signOnce(visit, roll.election, rollPath(election.folder, counted, roll), person)
+      left.delete(roll)
+    }
+  } while (left.size < before)
 }
 
 /** The page shows what the files say, so warnings would repeat it. */

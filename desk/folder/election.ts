@@ -5,7 +5,7 @@
  *     voters-1.xlsx ...     the lists of voters, the last one of which counts
  *     credentials/          what `psephos credentials generate` wrote
  *     credentials.roll-HASH the codes of this desk's other rolls, until one roll is accepted
- *     register-HASH.csv     the register of another registrar's roll, as it was compared before the signature
+ *     register-HASH.csv     the register of another registrar's roll or of an exchange's, as it was first seen
  *     paper.json            the voters on paper, whose lists are in paper-1.xlsx ...
  *     who-voted.xlsx        the list of who has voted, if there is one; attendance.json says why, and until when
  *     journal.json          what these files do not show

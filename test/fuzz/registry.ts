@@ -123,6 +123,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'enrolment/evidence.ts readEntries': 'parseHead, readEntry',
   'enrolment/facts.ts readFacts': 'readElection of client/reads.ts',
   'enrolment/key.ts readDeskKey': 'parseDeskKey',
+  'enrolment/terms.ts parseExchange': 'parseAnyElection',
   'enrolment/letters.ts readLetters': 'readHolders, parsePublicCredentials',
   'enrolment/open.ts readDeskFiles': 'parseGenesis, parseDeskKey, readVoterList',
   'enrolment/open.ts readPeople': 'readVoterList',

@@ -86,6 +86,15 @@ export const ENROLMENT: Texts['enrolment'] = {
     'Diese Anmeldedienste haben nach dem Ende verschiedene Dateien ausgegeben ' +
     `und zählen deshalb nicht: ${names}. ` +
     'Senden Sie beide Dateien an die anderen Registerstellen.',
+  twice: (names) =>
+    'Diese Personen stehen auch im angenommenen oder von Ihnen unterschriebenen Verzeichnis einer anderen ' +
+    `Gruppe: ${names}. ` +
+    'Das Programm unterschreibt nichts, was ihnen eine zweite Stimme geben könnte. Vergleichen Sie Ihre ' +
+    'Dateien mit den anderen Registerstellen.',
+  groupUnknown:
+    'Das Programm weiß nicht, wer im Verzeichnis einer anderen Gruppe steht. Eine Person könnte in beiden ' +
+    'stehen. ' +
+    'Vergleichen Sie Ihre Dateien zuerst mit einer Registerstelle, die es unterschrieben hat.',
   otherAccepted:
     'Die Registerstellen haben ein Verzeichnis angenommen, das sich nicht aus Ihren Dateien ergibt. ' +
     'Das Programm kann die Namen darin nicht prüfen. ' +

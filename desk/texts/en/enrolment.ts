@@ -83,6 +83,12 @@ export const ENROLMENT = {
   leftOut: (names: string): string =>
     `These registrars’ desks gave out different files after the end, so they do not count: ${names}. ` +
     'Send both files to the other registrars.',
+  twice: (names: string): string =>
+    `These people are also on the list of another group, which is accepted or has your signature: ${names}. ` +
+    'This desk signs no list that could give them a second vote. Compare your files with the other registrars.',
+  groupUnknown:
+    ('This desk does not know who is on the list of another group. A person could be on both lists. ' +
+      'Before you sign, compare your files with a registrar who signed that list.') as string,
   otherAccepted: ('The registrars have accepted a list that does not follow from your files. ' +
     'This desk cannot check the names on it. ' +
     'Bring the files of a registrar who signed it. ' +

@@ -85,6 +85,13 @@ export const ENROLMENT: Texts['enrolment'] = {
     'Estos servicios de inscripción entregaron archivos distintos tras el final, ' +
     `así que no cuentan: ${names}. ` +
     'Envíe ambos archivos a los demás responsables.',
+  twice: (names) =>
+    `Estas personas también están en la lista de otro grupo, aceptada o firmada por usted: ${names}. ` +
+    'El programa no firma ninguna lista que pueda darles un segundo voto. Compare sus archivos con los demás ' +
+    'responsables.',
+  groupUnknown:
+    'El programa no sabe quién está en la lista de otro grupo. Una persona podría estar en ambas. ' +
+    'Antes de firmar, compare sus archivos con un responsable que la haya firmado.',
   otherAccepted:
     'Los responsables han aceptado una lista que no resulta de sus archivos. ' +
     'El programa no puede comprobar sus nombres. ' +

@@ -86,6 +86,14 @@ export const ENROLMENT: Texts['enrolment'] = {
     'Ces services d’inscription ont remis des fichiers différents après la fin ' +
     `et ne comptent donc pas : ${names}. ` +
     'Envoyez les deux fichiers aux autres responsables.',
+  twice: (names) =>
+    `Ces personnes figurent aussi sur la liste d’un autre groupe, acceptée ou signée par vous : ${names}. ` +
+    'Le programme ne signe aucune liste qui pourrait leur donner une seconde voix. Comparez vos fichiers avec ' +
+    'les autres responsables.',
+  groupUnknown:
+    'Le programme ne sait pas qui figure sur la liste d’un autre groupe. Une personne pourrait figurer sur les' +
+    ' deux. ' +
+    'Avant de signer, comparez vos fichiers avec un responsable qui l’a signée.',
   otherAccepted:
     'Les responsables ont accepté une liste qui ne découle pas de vos fichiers. ' +
     'Le programme ne peut pas en vérifier les noms. ' +

@@ -4,12 +4,12 @@ import { createHash, generateKeyPairSync } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { SignJWT } from 'jose'
-import { toHex, unwrap, utf8 } from '../../../base/index.ts'
+import { fromHex, toHex, unwrap, utf8 } from '../../../base/index.ts'
 import { sign } from '../../../crypto/index.ts'
 import type { ElectionVisit } from '../../../desk/elections/situation.ts'
 import { ElectionFolder } from '../../../desk/folder/election.ts'
 import { paperPeopleOf } from '../../../desk/polling/people.ts'
-import { exchangeIn } from '../../../election/any/index.ts'
+import { exchangeIn, groupOf } from '../../../election/any/index.ts'
 import { mergeEvidence } from '../../../enrolment/merge.ts'
 import { exchangesOf } from '../../../enrolment/terms.ts'
 import { electionCeremony, elections, preparedElection, splitRoll, withStep } from '../../../ledger/index.ts'
@@ -23,6 +23,11 @@ import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
 
 const LIST =
   'Name;Email;Votes\nAda;ada@x.example;1\nBen;ben@x.example;1\nCy;cy@x.example;5\nHal;hal@x.example;5\n'
+/** So many people with one vote each that they need two groups. */
+const LONG_LIST = ['ada', 'ben', 'mal', ...Array.from({ length: 10_000 }, (_, i) => `p${i}`)].reduce(
+  (text, name) => `${text}${name};${name}@x.example\n`,
+  'Name;Email\n',
+)
 const CLOSES_AT = 1_700_000_000_000
 const QUESTION = /name="complete"/
 
@@ -42,6 +47,14 @@ function desksOf(network: string, election: string, exchanges: readonly string[]
     exchanges,
   }
   const keys = () => anExchangedEntry({ network, election }, [...exchangesOf({ exchanges }).values()])
+  const keysIn = (group: number): ReturnType<typeof keys> => {
+    const own = [...exchangesOf({ exchanges }).values()].filter((one) => one.group === group)
+    for (;;) {
+      const open = anExchangedEntry({ network, election }, own)
+      const { tickets } = open.with('')
+      if (tickets.every(({ credential }) => groupOf(fromHex(credential)!, 2) === group)) return open
+    }
+  }
   const entry = async (name: string, secondsLeft = 900, aud = 'a', open = keys()) => {
     const at = CLOSES_AT / 1000 - secondsLeft
     const claims = { iss: terms.issuer, aud, email: `${name}@x.example`, auth_time: at, iat: at }
@@ -54,20 +67,21 @@ function desksOf(network: string, election: string, exchanges: readonly string[]
     const registrar = `registrar ${number}`
     const { privateKey, ...key } = aDeskKey(network, election, ledger.privateKeyOf(registrar), 9e12)
     const kind = 'psephos enrolment evidence'
-    const head = { kind, version: 1, terms, electionName: 'E', registrar, exportedAt, key, providerKeys }
+    const time = exportedAt === 0 ? {} : { exportedAt }
+    const head = { kind, version: 1, terms, electionName: 'E', registrar, ...time, key, providerKeys }
     const text = [head, ...entries].map((line) => `${JSON.stringify(line)}\n`).join('')
     const hash = createHash('sha256').update(text).digest('hex')
     const signature = toHex(sign(utf8(`psephos/enrolment-evidence/1|${hash}`), privateKey))
     return Buffer.from(`${text}${JSON.stringify({ entries: entries.length, signature })}\n`)
   }
-  return { keys, entry, file }
+  return { keys, keysIn, entry, file }
 }
 
-function merge(files: readonly Buffer[]) {
+function merge(files: readonly Buffer[], list: string) {
   return inTemporaryDirectory(async (directory) => {
     const paths = files.map((_, i) => join(directory, `${i}`))
     await Promise.all(paths.map((path, i) => writeFile(path, files[i]!)))
-    return mergeEvidence(paths, unwrap(readVoterList(utf8(LIST))))
+    return mergeEvidence(paths, unwrap(readVoterList(utf8(list))))
   })
 }
 
@@ -81,11 +95,12 @@ interface Clerk extends ReturnType<typeof desksOf> {
   paperPeople(): Promise<readonly string[] | undefined>
 }
 
-function withClerk(use: (clerk: Clerk) => Promise<void>): Promise<void> {
+/** With the long list, the clerk's functions take the number of a group in place of a weight. */
+function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<void> {
   return atADesk(
     async ({ browser, chain, folder }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
-      const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(LIST) })
+      const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(list) })
       const seen = /name="seen" value="(\w+)"/.exec(page.text)![1]!
       await browser.send('voters', { election, does: 'take', seen })
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
@@ -99,7 +114,7 @@ function withClerk(use: (clerk: Clerk) => Promise<void>): Promise<void> {
       const idOf = (weight: number): string =>
         drafts.find(({ questions }) => {
           const stated = exchangeIn(questions)!
-          return !stated.isReserve && Number(stated.weight) === weight
+          return !stated.isReserve && (list === LIST ? Number(stated.weight) : stated.group) === weight
         })!.uuid
       const send = (name: string, body: Parameters<typeof withStep>[1] & { readonly uuid: string }) =>
         ledger.extend(chain, [ledger.signed(chain.networkId, withStep(record(body.uuid), body), name)])
@@ -114,7 +129,7 @@ function withClerk(use: (clerk: Clerk) => Promise<void>): Promise<void> {
         sign: () => browser.send('enrolment', { election, does: 'sign', passphrase: PASSPHRASE }),
         accept: async (weight, files) => {
           const uuid = idOf(weight)
-          const roll = (await merge(files)).rolls.get(uuid)!
+          const roll = (await merge(files, list)).rolls.get(uuid)!
           const entries = roll.map(({ credential }) => ({ credential, weight: 1n }))
           const chunk = splitRoll(uuid, ledger.keyOf('registrar 2'), entries, false)[0]!
           const { rollHash } = chunk
@@ -125,7 +140,7 @@ function withClerk(use: (clerk: Clerk) => Promise<void>): Promise<void> {
         coSign: (weight) => {
           const uuid = idOf(weight)
           const registrar = ledger.keyOf('registrar 3')
-          for (const { hash } of record(uuid).rolls)
+          for (const { hash } of record(uuid).rolls.filter(({ signers }) => signers.length > 0))
             send('registrar 3', { kind: 'rollSignature', uuid, registrar, rollHash: hash })
           return record(uuid).roll?.voters
         },
@@ -195,4 +210,51 @@ describe('an accepted roll of one group of an exchange', () => {
       // The order of the fingerprints decides which of the two groups has its register.
       assert.match(String(await paperPeople()), /^(Ada,Ben|Cy,Hal)$/)
     }))
+})
+
+describe('a person whom a later file moves to another group', () => {
+  const filesOf = async ({ keysIn, entry, file }: Clerk, from: number) => {
+    const both = [await entry('ada', 900, 'a', keysIn(0)), await entry('ben', 900, 'a', keysIn(1))]
+    const undated = file(3, [...both, await entry('mal', 900, 'c', keysIn(from))], 0)
+    const later = file(3, [...both, await entry('mal', 600, 'c', keysIn(1 - from))])
+    return { honest: [file(1, both), file(2, both)], undated, later }
+  }
+
+  it('is not signed onto a second roll after the first one was accepted', () =>
+    withClerk(async (clerk) => {
+      const { honest, undated, later } = await filesOf(clerk, 0)
+      await clerk.bring(...honest, undated)
+      await clerk.sign()
+      assert.equal(clerk.coSign(0), 2)
+      const page = await clerk.bring(later)
+      await clerk.sign()
+      assert.equal(clerk.coSign(1), 1)
+      assert.match(page, /also on the list of another group[^<]*mal/)
+    }, LONG_LIST))
+
+  it('is signed onto the new roll when the clerk can still withdraw the old one', () =>
+    withClerk(async (clerk) => {
+      const { honest, undated, later } = await filesOf(clerk, 1)
+      await clerk.bring(...honest, undated)
+      await clerk.sign()
+      await clerk.bring(later)
+      await clerk.sign()
+      assert.deepEqual([clerk.coSign(0), clerk.coSign(1)], [2, 1])
+    }, LONG_LIST))
+
+  it('makes the desk ask if it does not know who is on the accepted roll', () =>
+    withClerk(async (clerk) => {
+      const { honest, undated, later } = await filesOf(clerk, 0)
+      await clerk.accept(0, [...honest, undated])
+      assert.match(await clerk.bring(...honest, later), QUESTION)
+      await clerk.sign()
+      assert.equal(clerk.coSign(1), undefined)
+    }, LONG_LIST))
+})
+
+describe('a file of a desk', () => {
+  it('is refused if its terms have an exchange that cannot be read', async () => {
+    const { file } = desksOf('0'.repeat(64), 'election', ['x'])
+    await assert.rejects(merge([file(1, [])], LIST), { code: 'evidence-invalid', message: /an exchange/ })
+  })
 })

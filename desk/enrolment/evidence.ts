@@ -20,6 +20,7 @@ import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 import { codesIn } from '../../office/voters/forget.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { COUNTED, type Counted, fileOf, folderOf, matchingRolls } from './counted.ts'
+import { keepFirstRegister } from './other-groups.ts'
 import { standingOf } from './standing.ts'
 
 /** Maximum number of people that a stored fault names. */
@@ -93,7 +94,9 @@ export async function bringEvidence(
     for (const one of dropped) if (basename(one.path) !== name) await rm(one.path)
     const kept = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
     await keepCount(folder, { ...counted, files: kept })
-    if ((await matchingRolls(folder, counted, expected.accepted)).length > 0) await keepRoll(folder, counted)
+    const matching = await matchingRolls(folder, counted, expected.accepted)
+    for (const roll of matching) await keepFirstRegister(folder, counted, roll)
+    if (matching.length > 0) await keepRoll(folder, counted)
   } finally {
     await rm(path, { force: true })
   }

@@ -11,6 +11,7 @@ import { CREDENTIALS_BYTES_MAX } from '../../office/limits.ts'
 import { type Registered, readRegister } from '../../office/voters/register.ts'
 import { readRoll } from '../../office/voters/roll.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
+import type { ElectionFolder } from '../folder/election.ts'
 import { keptPath } from '../voters/kept-register.ts'
 import { type Counted, type MadeRoll, matchingRolls, registerPath, rollPath } from './counted.ts'
 
@@ -22,8 +23,12 @@ export interface Overlap {
   readonly isUnknown: boolean
 }
 
-/** Keeps the register of an exchange's roll that is about to be signed. The first one stays. */
-export async function keepSigned({ folder }: ElectionVisit, counted: Counted, roll: MadeRoll): Promise<void> {
+/** Keeps the register of an exchange's roll that is accepted or about to be signed. The first one stays. */
+export async function keepFirstRegister(
+  folder: ElectionFolder,
+  counted: Counted,
+  roll: MadeRoll,
+): Promise<void> {
   if (!counted.isExchange) return
   const path = keptPath(folder, (await readRoll(rollPath(folder, counted, roll))).hash)
   if (await exists(path)) return

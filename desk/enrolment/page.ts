@@ -35,7 +35,7 @@ import { dateText, timeText } from '../times.ts'
 import { agreementOf, filesHtml, otherListHtml } from './agreement.ts'
 import { type Counted, countedIn, missingPath, rollPath } from './counted.ts'
 import { bringEvidence, confirmCount, countAgain, type Expected, keepRoll } from './evidence.ts'
-import { keepSigned, type Overlap, otherGroups, overlapOf, overlapOfAll } from './other-groups.ts'
+import { keepFirstRegister, type Overlap, otherGroups, overlapOf, overlapOfAll } from './other-groups.ts'
 
 export const enrolmentPage: Page = {
   path: 'enrolment',
@@ -247,7 +247,7 @@ async function signAll(
       const others = await Promise.all(otherGroups(election, roll).map(readAgain))
       const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
       if (twice.length > 0 || (isUnknown && !isComplete)) continue
-      await keepSigned(election, counted, roll)
+      await keepFirstRegister(election.folder, counted, roll)
       await signOnce(visit, roll.election, rollPath(election.folder, counted, roll), person)
       left.delete(roll)
     }

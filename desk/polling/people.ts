@@ -1,6 +1,6 @@
 /** The voters as this desk knows them: the register says who has which public credential, and the list of voters tells people of one name apart. */
 import { join } from 'node:path'
-import { toHex } from '../../base/index.ts'
+import { fromHex, toHex } from '../../base/index.ts'
 import { exists } from '../../node/home/home.ts'
 import { readInput } from '../../office/files.ts'
 import { lastRead } from '../../office/last-read.ts'
@@ -11,7 +11,7 @@ import { readVoterList, type Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { countedIn, matchingRolls, registerPath } from '../enrolment/counted.ts'
 import { acceptedRolls } from '../tasks/enrolment.ts'
-import { keptRegister } from '../voters/kept-register.ts'
+import { keptPath, keptRegister } from '../voters/kept-register.ts'
 import type { RegisteredVoter } from './search.ts'
 
 /** Cells that tell two people apart. */
@@ -57,8 +57,12 @@ export async function paperPeopleOf(
   const own = await peopleIn(election, (await registerOf(election)) ?? (await keptRegister(election)))
   const counted = own === undefined ? await countedIn(election.folder) : undefined
   if (counted?.isExchange !== true) return own
-  const registers = (await matchingRolls(election.folder, counted, acceptedRolls(election.situation))).map(
-    (roll) => ({ ...roll, path: registerPath(election.folder, counted, roll) }),
+  const accepted = acceptedRolls(election.situation)
+  const registers = await Promise.all(
+    (await matchingRolls(election.folder, counted, accepted)).map(async (roll) => {
+      const kept = keptPath(election.folder, fromHex(accepted.get(roll.election)!)!)
+      return { ...roll, path: (await exists(kept)) ? kept : registerPath(election.folder, counted, roll) }
+    }),
   )
   const found = await Promise.all(registers.map(({ path }) => exists(path)))
   const all = await Promise.all(

@@ -199,6 +199,15 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.deepEqual(await paperPeople(), ['Cy'])
     }))
 
+  it('keeps its register also while another group still needs a roll', () =>
+    withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
+      const open = keys()
+      const files = [file(1, []), file(2, []), file(3, [await entry('cy', 900, 'c', open)], CLOSES_AT)]
+      await accept(5, files)
+      await bring(...files, file(3, [await entry('hal', 900, 'c', open), await entry('ada', 900, 'c')]))
+      assert.deepEqual(await paperPeople(), ['Cy'])
+    }))
+
   it('gives no names for a group that was accepted from other files, and the desk says so', () =>
     withClerk(async ({ entry, file, accept, bring, paperPeople }) => {
       const both = [await entry('ada'), await entry('cy')]

@@ -32,9 +32,12 @@ export interface PaperVoter {
 
 /** Options for a list of voters on paper. */
 export interface PaperOptions extends VoterOptions {
-  /** The name or number of the polling station, if the file has codes. */
+  /** The name or number of the polling station, if the file has codes. It must then have nothing else. */
   readonly station?: string | undefined
 }
+
+const NO_CODE =
+  'this is not the code of a voter. If a clerk wrote it, put it into a separate file, without --station'
 
 /** Reads the voters of a file, each once, and looks them up in the registers by number, e-mail address or name. */
 export async function readPaperVoters(
@@ -55,12 +58,16 @@ export async function readPaperVoters(
     const code = readPaperCode(voter.name, { uuid, station: options.station })
     if (code !== undefined) {
       if ('fault' in code) codeFaults.push(`line ${list.lines[i]}: ${code.fault}`)
-      // A line by name with the same key can mean a ticket, so a code must not replace it.
-      else if (!voters.has(toHex(code.credential)))
+      else
         voters.set(toHex(code.credential), {
           ...byCredential(code.credential, holderOf(code.credential)),
           isCode: true,
         })
+      continue
+    }
+    // Voters choose what a scanner reads, so a name or a bare credential here could strike off another voter.
+    if (options.station !== undefined) {
+      codeFaults.push(`line ${list.lines[i]}: ${NO_CODE}`)
       continue
     }
     const bare = fromHex(voter.name, CREDENTIAL_BYTES)

@@ -117,16 +117,20 @@ async function keepRegister(folder: string): Promise<void> {
   await writeFile(join(place, 'enrolment.json'), JSON.stringify(counted))
 }
 
-/** Two registrars strike off these lines, after Ada has handed in Ben's ticket. Returns the record. */
-async function struckByCommand(lines: readonly string[]): Promise<ElectionRecord> {
+/** Two registrars strike off the voters of these files, after Ada has handed in Ben's ticket. Returns the record. */
+async function struckByCommand(files: readonly string[]): Promise<ElectionRecord> {
   const chain = tickets.aTicketChain(NEWEST_VERSION)
   openWith(chain, [tickets.ticketOf(BEN), tickets.credentialOf(BEN), tickets.credentialOf(2)])
   await withChainCommands(chain, async ({ run, write, key }) => {
-    const strike = ['roll', 'strike', ELECTION, write('paper.csv', ['name', ...lines].join('\n'))]
-    const options = ['--register', write('register.csv', REGISTER.join('\n')), '--station', '1', '--yes']
+    const options = ['--register', write('register.csv', REGISTER.join('\n')), '--yes']
     for (const registrar of ['registrar 1', 'registrar 2'] as const) {
-      const struck = await run(...strike, ...options, '--key', await key(registrar))
-      assert.equal(struck.exitCode, 0, struck.stderr)
+      const signing = ['--key', await key(registrar)]
+      for (const content of files) {
+        const strike = ['roll', 'strike', ELECTION, write('paper.csv', `name\n${content}`)]
+        const station = content === 'Ben' ? [] : ['--station', '1']
+        const struck = await run(...strike, ...options, ...station, ...signing)
+        assert.equal(struck.exitCode, 0, struck.stderr)
+      }
     }
   })
   return builders.recordOf(chain, ELECTION)
@@ -166,8 +170,9 @@ describe('a telephone code for a credential that is also a ticket', () => {
     assert.deepEqual([record.paper?.struck, record.tickets], [1, undefined])
   })
 
-  it('does not shield the owner of the ticket, who is on the same list by name', async () => {
-    assert.equal((await struckByCommand(['Ben', codeOf(BEN)])).tickets?.waiting, 1)
+  it('does not shield the owner of the ticket, who is struck off by name', async () => {
+    const codes = `${codeOf(BEN)}\n${codeOf(tickets.credentialNumber(2))}`
+    assert.equal((await struckByCommand([codes, 'Ben'])).tickets?.waiting, 1)
   })
 
   it("stays a code in another registrar's file, and does not hide the name of the ticket's owner", () => {

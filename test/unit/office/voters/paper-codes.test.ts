@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { toHex } from '../../../../base/index.ts'
 import {
   createPaperCode,
   credentialSecret,
@@ -40,11 +41,14 @@ describe('a list of voters on paper with codes of telephones', () => {
     )
   })
 
-  it('is refused with the line of a code that is damaged, or for another station or election', async () => {
+  it('is refused with the line of a code that is damaged, for another station or election, or no code at all', async () => {
     for (const [wrong, fault] of [
       [codeOf(BEN, 'The school'), /line 2: .*not made for polling station "Town hall"/],
       [codeOf(BEN, 'Town hall', OTHER), /line 2: .*for election odwGo8izwpBm4A/],
       [codeOf(BEN).slice(0, -3), /line 2: the code is damaged/],
+      // The voter chooses what the scanner reads, and every public credential is on the board.
+      [toHex(publicCredential(credentialSecret(UUID, BEN))), /line 2: this is not the code of a voter/],
+      ['Ben', /line 2: this is not the code of a voter/],
     ] as const)
       await assert.rejects(read([codeOf(ADA), wrong], 'Town hall'), {
         code: 'paper-code-invalid',

@@ -1,10 +1,13 @@
 /**
- * Counts the ballots of a board while its archive arrives. Each ballot is verified, must have a credential on the accepted roll, and replaces earlier ballots
- * of the same credential. Rankings and grades are not added up: their ciphertexts must be those of exactly the ballots that count, and each shuffle must follow
- * from the one before. Memory grows with the number of voters (some 200 bytes each, and 200 for each ranking), and with the ballots that were replaced.
+ * Counts the ballots of a board while its archive arrives. Each ballot is verified, must have a credential on the
+ * accepted roll, and replaces earlier ballots of the same credential. Rankings and grades are not added up: their
+ * ciphertexts must be those of exactly the ballots that count, and each shuffle must follow from the one before. Memory
+ * grows with the number of voters (some 200 bytes each, and 200 for each ranking), and with the ballots that were
+ * replaced.
  *
- * There are two kinds of errors. If the board's events do not follow from each other, the peer invented them, and this class throws. If an invalid ballot or
- * shuffle is on a board that ends in the certified head, then a quorum finalised it, and `fault` reports this.
+ * There are two kinds of errors. If the board's events do not follow from each other, the peer invented them, and this
+ * class throws. If an invalid ballot or shuffle is on a board that ends in the certified head, then a quorum finalised
+ * it, and `fault` reports this.
  */
 import { assert, equalBytes, fromHex, fromUtf8, type Refusal, type Result, toHex } from '../../base/index.ts'
 import { decodeShuffle, sortedRow } from '../../election/any/index.ts'
@@ -85,7 +88,10 @@ export class Count {
   readonly #roll = new Map<string, bigint>()
   /** Ids of the ballots that count, by credential. Both are in hexadecimal. */
   readonly #counting = new Map<string, string>()
-  /** The ballots that a later one with the same credential replaced. Their ciphertexts are still in the sum and must be taken out. */
+  /**
+   * The ballots that a later one with the same credential replaced. Their ciphertexts are still in the sum and must be
+   * taken out.
+   */
   readonly replaced: { readonly id: Uint8Array; readonly weight: bigint }[] = []
   /** The encrypted rankings and grades of the ballots that count, by credential. */
   readonly #numbers = new Map<string, readonly EncodedCiphertext[]>()

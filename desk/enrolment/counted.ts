@@ -30,7 +30,7 @@ export interface KeptFile {
 /** What the evidence says. */
 export interface Counted {
   readonly version: 1
-  /** The folder with the lists; empty as long as nobody has enrolled. */
+  /** The folder with the lists; empty until a voter has enrolled. */
   readonly lists: string
   readonly isExchange: boolean
   /** When the voters can no longer log in, in milliseconds since 1970. */

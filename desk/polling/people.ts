@@ -44,11 +44,11 @@ async function peopleIn(
 }
 
 /**
- * Reads the voters whom this desk can strike off. They come from its own register, or from the one that it kept
+ * Reads the voters that this desk can strike off. They come from its own register, or from the one that it kept
  * when it signed the roll.
  *
  * If the roll comes from an exchange, these are the people on the registers of the exchanges that were held, and
- * their `credential` is a ticket: nobody knows with which credential they vote. A register counts only if its
+ * their `credential` is a ticket: the registrars do not know their credentials. A register counts only if its
  * exchange has accepted the roll beside it.
  */
 export async function paperPeopleOf(

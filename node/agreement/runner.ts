@@ -1,6 +1,6 @@
 /**
- * Runs agreement, one height after the other and one input after the other. It begins a height only at the head of the chain, sends messages only while the
- * node is caught up, and recovers an interrupted height from the journal.
+ * Runs agreement, one height after the other and one input after the other. It begins a height only at the head of the
+ * chain, sends messages only while the node is caught up, and recovers an interrupted height from the journal.
  */
 import { assert } from '../../base/index.ts'
 import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
@@ -115,7 +115,10 @@ export class Runner {
     ]
   }
 
-  /** Takes a message that is authentic under a certain validator set, with its block. `ignore` if the core drops it or this node cannot judge it now. */
+  /**
+   * Takes a message that is authentic under a certain validator set, with its block. `ignore` if the core drops it or
+   * this node cannot judge it now.
+   */
   async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<Outcome> {
     const { height } = message.signed.statement
     const next = this.#dependencies.chain.height() + 1
@@ -159,14 +162,19 @@ export class Runner {
     await this.#post(async () => {})
   }
 
-  /** Queues work behind all earlier work. A failure stops the node, because agreement without its journal is not safe. */
+  /**
+   * Queues work behind all earlier work. A failure stops the node, because agreement without its journal is not safe.
+   */
   #post(work: () => Promise<void>): Promise<void> {
     return this.#turns.take(async () => {
       if (!this.#isStopped) await work().catch((error: unknown) => this.halt(error))
     })
   }
 
-  /** Moves to the height after the head. If this release does not know the height's protocol version, the node stops instead. */
+  /**
+   * Moves to the height after the head. If this release does not know the height's protocol version, the node stops
+   * instead.
+   */
   async #follow(): Promise<void> {
     const { chain, journal, logger } = this.#dependencies
     const height = chain.height() + 1

@@ -56,7 +56,7 @@ This is your voting code:
 {code}
 
 ${page === '' ? '' : byLink(page)}\
-Whoever has this code can vote in your place. Do not pass this e-mail on, and delete it after the voting.
+Anyone with this code can vote in your place. Do not pass this e-mail on, and delete it after the voting.
 
 ${questions(contact)}
 `,

@@ -84,7 +84,8 @@ export const CODES: Texts['codes'] = {
     'Ne le donnez qu’aux autres responsables, et pas par e-mail ordinaire.',
   saveRegister: 'Enregistrer le registre',
   replaces:
-    'Cette liste remplace la précédente. Le programme crée de nouveaux codes de vote. Il garde les anciens jusqu’à l’acceptation d’une liste. ' +
+    'Cette liste remplace la précédente. Le programme crée de nouveaux codes de vote. ' +
+    'Il garde les anciens jusqu’à l’acceptation d’une liste. ' +
     'Les autres responsables ont besoin des nouveaux fichiers et doivent signer de nouveau.',
 }
 

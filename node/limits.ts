@@ -357,8 +357,10 @@ export const MAX_SETTLED_ELECTIONS = 65_536
 export const LIGHT_SYNC_MS = 60_000
 /** Highest minimum number of voters that a trustee can set: the size of the largest roll. */
 export const MAX_TRUSTEE_MIN_VOTERS: number = 2 ** 20
-/** Bytes of the record of decrypted elections: ten times as many elections as a network is designed for, 350 bytes each. */
-export const MAX_DECRYPTIONS_BYTES: number = 32 * MIB
+/** Maximum bytes of the record of decryptions that all elections share: about 10,000 elections. */
+export const MAX_SHARED_RECORD_BYTES: number = 4 * MIB
+/** Maximum bytes of a file of a trustee's records. Earlier releases let the shared one grow just past 32 MiB. */
+export const MAX_DECRYPTIONS_BYTES: number = 64 * MIB
 /** How often a recount logs its progress. */
 export const RECOUNT_PROGRESS_MS = 30_000
 

@@ -121,5 +121,5 @@ command never overwrites an existing seed. If the keys of the home are encrypted
 const TRUSTEE_HELP = `
 A trustee holds a share of the key of each election whose draft names it. Its only secret is one seed of 32 bytes
 (keys/trustee.seed): the keys and shares of each election follow from the seed and the finalised chain. The file
-trustee/decrypted.json records which tallies it has decrypted. If this file is missing after a restore, the trustee asks
-before it decrypts elections that have already closed.`
+trustee/decrypted.json records which tallies it has decrypted, and trustee/decrypted/ does when that file is full.
+If the record is missing after a restore, the trustee asks before it decrypts elections that have already closed.`

@@ -23,7 +23,7 @@ import {
   readAnyHome,
   settingsPath,
 } from '../home/home.ts'
-import { CEREMONY_PATHS, DECRYPTED_PATH } from '../home/trustee-decryptions.ts'
+import { CEREMONY_PATHS, DECRYPTED_FOLDER, DECRYPTED_PATH } from '../home/trustee-decryptions.ts'
 import { throwNodeError } from '../lifetime.ts'
 import { headOfDatabase } from '../repair/check-chain.ts'
 import {
@@ -102,9 +102,12 @@ async function copyChain(
 
 /** Paths, relative to the home, of all existing files besides its data. A token file outside the home is not copied. */
 async function smallFiles({ directory, settings }: HomeOfNoNetwork): Promise<readonly string[]> {
+  const folder = join(directory, DECRYPTED_FOLDER)
+  const decrypted = (await exists(folder)) ? await readdir(folder) : []
   const paths = [
     ...[genesisPath(directory), settingsPath(directory), peerIdPath(directory), cardPath(directory)],
     ...[DECRYPTED_PATH, ...CEREMONY_PATHS].map((path) => join(directory, path)),
+    ...decrypted.filter((name) => name.endsWith('.json')).map((name) => join(folder, name)),
     ...Object.values(homeKeyFiles(directory)).map(({ path }) => path),
     ...(settings.httpTokenFile === undefined ? [] : [resolve(directory, settings.httpTokenFile)]),
   ]

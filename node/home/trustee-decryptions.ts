@@ -5,6 +5,9 @@
  *     decrypted.json   which tally was decrypted for which election. Written and synced before a partial decryption is sent, and included in backups.
  *                      A trustee that loses it could be made to decrypt a second tally, and the difference of two tallies can reveal a single ballot. It
  *                      also has the tickets of voters on paper that were opened, because the difference of two batches can reveal a single voter.
+ *     decrypted/       the same, with one file for each election, after decrypted.json is full. So no election can
+ *                      take the room of another. decrypted.json then has version 2, which earlier releases refuse,
+ *                      because they would not look here.
  *     ceremonies/      the draft of each election, and the steps of its key ceremony that the trustee has answered.
  *                      Written and synced before an answer is sent, and included in backups. The elections are spread
  *                      over 256 files, because each answer writes one file again.
@@ -16,10 +19,11 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { fromJson, utf8 } from '../../base/index.ts'
+import { fromJson, toHex, utf8 } from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
 import { type Files, memoryFiles, systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
-import { MAX_DECRYPTIONS_BYTES } from '../limits.ts'
+import { MAX_DECRYPTIONS_BYTES, MAX_SHARED_RECORD_BYTES } from '../limits.ts'
 
 /** Identifies a decryption. A trustee makes one of each kind for an election. */
 export interface DecryptionOf {
@@ -78,6 +82,7 @@ export interface CeremonyAnswers extends ElectionOf {
 }
 
 export const DECRYPTED_PATH = 'trustee/decrypted.json'
+export const DECRYPTED_FOLDER = 'trustee/decrypted'
 export const CEREMONY_PATHS: readonly string[] = Array.from(
   { length: 256 },
   (_, file) => `trustee/ceremonies/${file}.json`,
@@ -96,7 +101,7 @@ const OF = z.looseObject({ network: z.string(), election: z.string(), trustee: z
 const TALLY = OF.extend({ hash: z.string() })
 const COUNTED = TALLY.extend({ voters: z.number() })
 const DECRYPTED = z.looseObject({
-  version: z.literal(1),
+  version: z.literal([1, 2]),
   restoredAt: z.iso.datetime().optional(),
   decryptions: z.array(COUNTED.extend({ at: z.string() })),
 })
@@ -124,28 +129,24 @@ export class Decryptions {
   }
 
   async recorded(of: DecryptionOf): Promise<Decryption | undefined> {
-    const { decryptions } = await this.#decrypted()
-    return decryptions.find((one) => isSame(one, of)) as Decryption | undefined
+    return (await this.#allOf(of))[0]
   }
 
   /** Resolves when the record is durable. Rejects if a different tally is on record for this decryption. */
   async record(decryption: Decryption): Promise<void> {
-    const content = await this.#decrypted()
-    const known = content.decryptions.find((one) => isSame(one, decryption))
+    const known = await this.recorded(decryption)
     if (known?.hash === decryption.hash) return
     if (known !== undefined)
       throw new NodeError(
         'failed',
         `election ${decryption.election}: tally ${known.hash} was decrypted, so ${decryption.hash} is refused`,
       )
-    const decryptions = [...content.decryptions, decryption]
-    await this.#write(DECRYPTED_PATH, { ...content, decryptions })
+    await this.#add(decryption)
   }
 
   /** Resolves when the record of a batch is durable. Rejects if one of its tickets is on record in another batch. */
   async recordTickets(batch: TicketDecryption): Promise<void> {
-    const content = await this.#decrypted()
-    const before = content.decryptions.filter((one) => isSame(one, batch)) as unknown as TicketDecryption[]
+    const before = (await this.#allOf(batch)) as readonly TicketDecryption[]
     if (before.some(({ hash }) => hash === batch.hash)) return
     const opened = new Set(before.flatMap(({ tickets }) => tickets))
     const again = batch.tickets.find((ticket) => opened.has(ticket))
@@ -154,7 +155,7 @@ export class Decryptions {
         'failed',
         `election ${batch.election}: ticket ${again} was decrypted in another batch, so this one is refused`,
       )
-    await this.#write(DECRYPTED_PATH, { ...content, decryptions: [...content.decryptions, batch] })
+    await this.#add(batch)
   }
 
   /** What is on record about an election's ceremony, in the file with this number. */
@@ -202,8 +203,26 @@ export class Decryptions {
     await this.#write(ALLOWED_PATH, { version: 1, allowed: [...(await this.#allowed()), one] })
   }
 
-  async #decrypted(): Promise<z.infer<typeof DECRYPTED>> {
-    return (await this.#read(DECRYPTED_PATH, DECRYPTED)) ?? { version: 1, decryptions: [] }
+  async #allOf(of: DecryptionOf): Promise<readonly Decryption[]> {
+    const [shared, own] = [await this.#decrypted(), await this.#decrypted(ownPath(of))]
+    return [...shared.decryptions, ...own.decryptions].filter((one) => isSame(one, of)) as Decryption[]
+  }
+
+  /** Adds to the shared file while it has room, and after that to the election's own file. */
+  async #add(decryption: Decryption): Promise<void> {
+    const shared = await this.#decrypted()
+    if (shared.version === 1) {
+      const longer = { ...shared, decryptions: [...shared.decryptions, decryption] }
+      if (encode(longer).length <= MAX_SHARED_RECORD_BYTES) return await this.#write(DECRYPTED_PATH, longer)
+      await this.#write(DECRYPTED_PATH, { ...shared, version: 2 })
+    }
+    const path = ownPath(decryption)
+    const own = await this.#decrypted(path)
+    await this.#write(path, { ...own, decryptions: [...own.decryptions, decryption] })
+  }
+
+  async #decrypted(path = DECRYPTED_PATH): Promise<z.infer<typeof DECRYPTED>> {
+    return (await this.#read(path, DECRYPTED)) ?? { version: 1, decryptions: [] }
   }
 
   async #allowed(): Promise<z.infer<typeof ALLOWED>['allowed']> {
@@ -225,12 +244,21 @@ export class Decryptions {
   async #write(name: string, content: object): Promise<void> {
     const path = join(this.home, name)
     await this.#files.prepare(path)
-    await this.#files.replace(path, utf8(`${JSON.stringify(content, null, 2)}\n`))
+    await this.#files.replace(path, encode(content))
   }
 }
 
 const WAITING_PATH = 'trustee/waiting.json'
 const ALLOWED_PATH = 'trustee/allowed.json'
+
+function encode(content: object): Uint8Array {
+  return utf8(`${JSON.stringify(content, null, 2)}\n`)
+}
+
+/** The name is a hash, because some file systems do not tell the cases of a uuid's letters apart. */
+function ownPath({ election }: ElectionOf): string {
+  return `${DECRYPTED_FOLDER}/${toHex(sha256(election))}.json`
+}
 
 type StoredOf = Readonly<Record<keyof DecryptionOf, string>>
 

@@ -103,6 +103,9 @@ describe('psephos restore', () => {
       const home = join(town, 'node-1')
       const one = { network: 'aa', election: 'xVDErXArD7asnG', trustee: 'bb', kind: 'tally' } as const
       await openDecryptions(home).record({ ...one, hash: 'cc', voters: 7, at: '2026-01-01T00:00:00.000Z' })
+      // This one does not fit the shared file.
+      const later = { ...one, election: 'WnyhTPYF4WmyKH', hash: 'c'.repeat(4 << 20), voters: 7, at: '' }
+      await openDecryptions(home).record(later)
       const answers = {
         network: 'aa',
         election: one.election,
@@ -118,6 +121,7 @@ describe('psephos restore', () => {
       assert.equal(run.exitCode, 0, run.stderr)
       const decryptions = openDecryptions(restored)
       assert.equal((await decryptions.recorded(one))?.hash, 'cc')
+      assert.equal((await decryptions.recorded(later))?.voters, 7)
       assert.deepEqual(await decryptions.answers(255, one), answers)
       assert.ok(((await decryptions.restoredAt()) ?? 0) >= before)
       assert.equal(await openDecryptions(home).restoredAt(), undefined)

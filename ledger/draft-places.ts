@@ -1,15 +1,15 @@
 /**
  * An administrator's share of the network, from protocol version 4 on. Every node keeps every election in memory, and
  * rewrites all live ones after a standstill. So an election takes *places* by its size, and an administrator has a
- * limited number of places at a time and in a day.
+ * limited number of places at a time, in a day, and over the life of the network.
  */
-import { equalBytes, remembered } from '../base/index.ts'
+import { equalBytes, remembered, toHex } from '../base/index.ts'
 import { choiceCount } from '../election/index.ts'
 import * as limits from './limits.ts'
 import { draftCodec } from './record.ts'
 import type { State } from './state.ts'
 import { allTrustees } from './trustees.ts'
-import type { ElectionDraft } from './types.ts'
+import type { ElectionDraft, ElectionRecord } from './types.ts'
 import { elementAt } from './vector.ts'
 
 const DAY_MS = 86_400_000
@@ -23,6 +23,15 @@ const placesOf: (draft: ElectionDraft) => number = remembered((draft) => {
   return parts.reduce((sum, part) => sum + Math.floor(part), 1)
 })
 
+/** The places of all elections ever drafted, by the administrator's key in hexadecimal. */
+export type UsedPlaces = ReadonlyMap<string, number>
+
+/** Adds the places of a new election. */
+export function withPlacesOf(used: UsedPlaces, { administrator, draft }: ElectionRecord): UsedPlaces {
+  const key = toHex(administrator)
+  return new Map(used).set(key, (used.get(key) ?? 0) + placesOf(draft))
+}
+
 /** Says why an administrator has no places for this draft in a block at `time`; undefined if it has. */
 export function faultOfPlaces(
   state: State,
@@ -31,6 +40,8 @@ export function faultOfPlaces(
   time: number,
 ): string | undefined {
   const needed = placesOf(draft)
+  if ((state.inside.usedPlaces.get(toHex(administrator)) ?? 0) + needed > limits.MAX_PLACES_EVER)
+    return 'this administrator has drafted as much as one key ever may; ask the validators to admit a new key'
   const { own, all } = livePlaces(state, administrator)
   const share = Math.max(limits.MIN_LIVE_SHARE, limits.LIVE_SHARE * (limits.MAX_LIVE_ELECTIONS - all))
   if (own + needed > share)

@@ -127,6 +127,8 @@ export const MIN_LIVE_SHARE = 256
  * Maximum places that one administrator drafts in a day: less than 100 MB of every node's memory, for good.
  */
 export const MAX_PLACES_PER_DAY = 4096
+/** Maximum places that one administrator ever drafts. Fewer than 16 cannot use up the network's elections. */
+export const MAX_PLACES_EVER: number = MAX_ELECTIONS / 16
 /** Maximum closing time: the end of the year 9999. Later times have no ordinary written form. */
 export const MAX_CLOSING_MS = 253_402_300_799_999
 /**

@@ -17,6 +17,7 @@ import { BYTES32, type Codec, codecOf, listOf } from '../base/ssz/index.ts'
 import { sha256 } from '../crypto/index.ts'
 import type { AnyBallot, AnyElection } from '../election/index.ts'
 import { type Amendment, amendmentsRoot, genesisAt } from './amendments.ts'
+import { type UsedPlaces, withPlacesOf } from './draft-places.ts'
 import { boardPosition, type ElectionState } from './election-state.ts'
 import { type Conviction, convictionsRoot } from './evidence-ssz.ts'
 import { type Governance, governanceFrom, governanceRoot } from './governance-ssz.ts'
@@ -55,6 +56,8 @@ export interface Inside {
   readonly records: ListTree
   /** Places of the elections that are neither tallied nor abandoned, ascending. Only these can change with time. */
   readonly live: readonly number[]
+  /** Follows from the records, so it is neither stored nor part of the root. */
+  readonly usedPlaces: UsedPlaces
   readonly keyRoots: KeyRoots
   readonly convictions: readonly Conviction[]
   readonly governance: Governance
@@ -97,6 +100,7 @@ export function genesisState(genesis: Genesis, networkId: Uint8Array, release: R
       places: EMPTY_TRIE,
       records: zeroList(ELECTIONS_DEPTH),
       live: [],
+      usedPlaces: new Map(),
       keyRoots: keyRootsOf(genesis),
       convictions: [],
       governance: governanceFrom(genesis.protocolVersion),
@@ -205,7 +209,7 @@ export function findElection(state: State, uuid: string): ElectionState | undefi
 
 /** Replaces an election by its sealed new version, or appends a new one. */
 export function withElection(state: State, election: ElectionState): State {
-  const { elections, places, records, live } = state.inside
+  const { elections, places, records, live, usedPlaces } = state.inside
   const { index, record } = election
   const isNew = index === elections.length
   const root = recordRoot(record)
@@ -215,6 +219,7 @@ export function withElection(state: State, election: ElectionState): State {
     elections: withElement(elections, index, election),
     places: isNew ? withId(places, uuidKey(record.draft.uuid), index, uuidAt(state)) : places,
     records: isNew ? appended(records, root) : withValue(records, index, root),
+    usedPlaces: isNew ? withPlacesOf(usedPlaces, record) : usedPlaces,
     live:
       isLive === wasLive
         ? live

@@ -1,6 +1,6 @@
 /** One voter, administrator or registrar sends as much as it can, or the largest values that it can. */
 import { strict as assert } from 'node:assert'
-import { compareBytes } from '../../base/index.ts'
+import { compareBytes, toHex } from '../../base/index.ts'
 import { base58Digits } from '../../election/index.ts'
 import {
   agreedTotals,
@@ -107,6 +107,27 @@ describe('T45 an administrator', function () {
     assertRefused(chain, draftBy(chain, 'administrator 1', times), 'draft-invalid', 'check', /tomorrow/)
     extend(chain, [draftBy(chain, 'administrator 2', { uuid: 'SecondVote12345' })])
     extend(chain, [draftBy(chain, 'administrator 1', times)], GENESIS_TIME + DAY_MS)
+  })
+
+  it('cannot use up the elections that the network can ever hold', () => {
+    for (const chain of [aNewestChain({ administrators: 2 }), aChainOfVersion3()]) {
+      const next = (uuid: string, name = 'administrator 1'): Transaction => draftBy(chain, name, { uuid })
+      extend(chain, [next('FirstVote12345')])
+      const { usedPlaces } = chain.state.inside
+      const key = toHex(keyOf('administrator 1'))
+      restart(chain)
+      assert.deepEqual([...chain.state.inside.usedPlaces], [[key, 1]])
+      assert.deepEqual(chain.state.inside.usedPlaces, usedPlaces)
+      // Drafting so many would take minutes, so the state is given the count.
+      const inside = { ...chain.state.inside, usedPlaces: new Map([[key, 65_535]]) }
+      chain.state = { ...chain.state, inside }
+      extend(chain, [next('LastVote123456')])
+      if (chain.genesis.protocolVersion === 3) extend(chain, [next('FurtherVote123')])
+      else {
+        assertRefused(chain, next('FurtherVote123'), 'draft-invalid', 'check', /one key ever may/)
+        extend(chain, [next('FurtherVote123', 'administrator 2')])
+      }
+    }
   })
 
   it('has fewer places for large drafts, which would slow down every block', () => {

@@ -5,7 +5,7 @@ import { withoutExchange } from '../../office/drafts/exchange-field.ts'
 import {
   type ExchangePlan,
   type ExchangeSurroundings,
-  planExchange,
+  planExchanges,
 } from '../../office/drafts/exchange-plan.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../office/limits.ts'
 import { type Html, html } from '../../office/report/html.ts'
@@ -39,13 +39,9 @@ export function planOf(
   const read = withoutExchange(content)
   if (!read.ok) return read
   const { exchange, ofElectorates = [exchange] } = read.value
-  let first: ExchangePlan | undefined
-  for (const one of ofElectorates) {
-    const plan = one && planExchange(one, draft, { ...surroundings, timeZone: content.timeZone })
-    if (plan?.ok === false) return plan
-    first ??= plan?.value
-  }
-  return ok(first)
+  const elections = ofElectorates.flatMap((one) => (one ? [{ election: draft, exchange: one }] : []))
+  const plans = planExchanges(elections, { ...surroundings, timeZone: content.timeZone })
+  return plans.ok ? ok(plans.value[0]) : plans
 }
 
 /** What people do before the vote and until when, as rows of facts. */
@@ -63,7 +59,7 @@ export function accessFacts(
   if (access === 'letters') return []
   const at = (time: number): string => zonedText(texts, time, content.timeZone)
   if (plan === undefined) return [row, [t.schedule, html`${t.enrolBefore(at(draft.opensAt))}`]]
-  const { first, reserve, sizes } = plan
+  const { first, reserve, sizes, safeOpensAt } = plan
   const few = sizes.flatMap(({ voters = EXCHANGE_VOTERS_MIN }) =>
     voters < EXCHANGE_VOTERS_MIN ? [voters] : [],
   )
@@ -74,8 +70,9 @@ export function accessFacts(
     t.listBefore(at(draft.opensAt)),
   ]
   const warned = few.length === 0 ? row[1] : html`${row[1]}<br><strong>${t.fewAlike(few.join(', '))}</strong>`
+  const tight = safeOpensAt === undefined ? '' : html`<strong>${t.tightExchange(at(safeOpensAt))}</strong>`
   return [
     [row[0], warned],
-    [t.schedule, html`<ul>${steps.map((step) => html`<li>${step}</li>`)}</ul>`],
+    [t.schedule, html`<ul>${steps.map((step) => html`<li>${step}</li>`)}</ul>${tight}`],
   ]
 }

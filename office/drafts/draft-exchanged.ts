@@ -15,10 +15,11 @@ import { count } from '../text.ts'
 import { contentOf, exchangeDrafts, uuidOfContents } from './exchange-drafts.ts'
 import type { ExchangeFields } from './exchange-field.ts'
 import {
+  type ElectionWithExchange,
   type ExchangePlan,
   type ExchangeSurroundings,
   type ExchangeTimes,
-  planExchange,
+  planExchanges,
 } from './exchange-plan.ts'
 import { knownUuids, sendDrafts } from './send-drafts.ts'
 
@@ -58,14 +59,15 @@ export async function planExchanged(
 export async function planAll(
   connection: Connection,
   pen: Pen,
-  elections: readonly { readonly election: ElectionDraft; readonly exchange: ExchangeFields }[],
+  elections: readonly ElectionWithExchange[],
   surroundings: Omit<ExchangeSurroundings, 'drafted'>,
   ofFile: OfFile,
 ): Promise<readonly ExchangedDraft[]> {
   await requireMixnet(connection)
   const drafted = await draftedTimes(connection, elections[0]!.election, pen)
-  return elections.map(({ election, exchange }) => {
-    const plan = ofFile(planExchange(exchange, election, { ...surroundings, drafted }))
+  const plans = ofFile(planExchanges(elections, { ...surroundings, drafted }))
+  return plans.map((plan, i) => {
+    const { election } = elections[i]!
     return { election, plan, exchanges: exchangeDrafts(election, plan) }
   })
 }

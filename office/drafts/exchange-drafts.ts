@@ -123,7 +123,7 @@ export function exchangeWarnings(
   election: ElectionDraft,
   parameters: Parameters,
 ): readonly string[] {
-  const { first, reserve, sizes } = plan
+  const { first, reserve, sizes, safeOpensAt } = plan
   const few = sizes.filter(({ voters }) => voters !== undefined && voters < EXCHANGE_VOTERS_MIN)
   const last = reserve ?? first
   const leftMs = election.opensAt - last.closesAt - mixingTimes(election, sizes, parameters).mostMs
@@ -138,10 +138,18 @@ export function exchangeWarnings(
           'the draft does not say how many voters there are, so all of one weight are shuffled together; this works for up to 16,384 of them. Say how many with "exchange": {"voters": 240}',
         ]
       : []),
+    ...(safeOpensAt === undefined ? [] : [tightText(safeOpensAt)]),
     ...(leftMs < HAND_SIGNING_MS
       ? [
           `if a trustee is slow, registrars have ${leftMs < 60_000 ? 'no time' : `only ${durationText(leftMs)}`} to publish and sign the roll before the election opens`,
         ]
       : []),
   ]
+}
+
+function tightText(safeOpensAt: number): string {
+  return (
+    'a trustee that misses its turn to shuffle can stop this election, because the roll could come too late. ' +
+    `To leave time for that, set the election's opensAt to ${new Date(safeOpensAt).toISOString().replace('.000', '')}`
+  )
 }

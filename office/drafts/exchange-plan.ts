@@ -13,7 +13,7 @@ import {
   type Parameters,
   reserveFault,
 } from '../../ledger/index.ts'
-import { EXCHANGE_SIGNING_MS, EXCHANGE_VOTERS_MAX } from '../limits.ts'
+import { EXCHANGE_SIGNING_MS, EXCHANGE_VOTERS_MAX, HAND_SIGNING_MS } from '../limits.ts'
 import { readTime } from './draft-file.ts'
 import type { ExchangeFields, WrittenTimes } from './exchange-field.ts'
 
@@ -35,6 +35,14 @@ export interface ExchangePlan {
   readonly sizes: readonly ExchangeSize[]
   readonly first: ExchangeTimes
   readonly reserve?: ExchangeTimes
+  /** Present if silent trustees could keep the election from opening: an opening that leaves time for them. */
+  readonly safeOpensAt?: number
+}
+
+/** An election, and what its file says about its exchanges. */
+export interface ElectionWithExchange {
+  readonly election: ElectionDraft
+  readonly exchange: ExchangeFields
 }
 
 type PlanRefusal = Refusal<'draft-invalid'>
@@ -50,16 +58,48 @@ export interface ExchangeSurroundings {
   readonly drafted?: ExchangeTimes | undefined
 }
 
-/** Plans the exchanges of an election. Refuses times that leave no room for the shuffles, or for registrars to sign the election's roll. */
+/**
+ * Plans the exchanges of an election. Refuses times that leave no room for the shuffles, or for registrars to
+ * sign the election's roll. Default times also leave room for missed turns, unless the election opens too soon.
+ */
 export function planExchange(
-  fields: ExchangeFields,
+  exchange: ExchangeFields,
   election: ElectionDraft,
   surroundings: ExchangeSurroundings,
 ): Result<ExchangePlan, PlanRefusal> {
-  const sizes = sizesOf(fields, surroundings.listed)
+  const plans = planExchanges([{ election, exchange }], surroundings)
+  return plans.ok ? ok(plans.value[0]!) : plans
+}
+
+/** Plans the exchanges of elections with the same times. Their exchanges get the same times, too. */
+export function planExchanges(
+  elections: readonly ElectionWithExchange[],
+  surroundings: ExchangeSurroundings,
+): Result<readonly ExchangePlan[], PlanRefusal> {
+  const sized: (readonly ExchangeSize[])[] = []
+  let safeMs = 0
+  for (const { election, exchange } of elections) {
+    const sizes = checkedSizes(exchange, surroundings.listed)
+    if (!sizes.ok) return sizes
+    sized.push(sizes.value)
+    safeMs = Math.max(safeMs, safeRoomMs(election, sizes.value, surroundings.parameters))
+  }
+  const plans: ExchangePlan[] = []
+  for (const [i, one] of elections.entries()) {
+    const plan = planTimes(one, sized[i]!, safeMs, surroundings)
+    if (!plan.ok) return plan
+    plans.push(withSafeOpening(plan.value, one.election, safeMs, surroundings.now))
+  }
+  return ok(plans)
+}
+
+function checkedSizes(
+  fields: ExchangeFields,
+  listed: readonly bigint[] | undefined,
+): Result<readonly ExchangeSize[], PlanRefusal> {
+  const sizes = sizesOf(fields, listed)
   if (!sizes.ok) return sizes
-  const { reserve: wanted = true } = fields
-  const rounds = wanted === false ? 1 : 2
+  const rounds = roundsOf(fields)
   const weightsMax = MAX_TICKETS / rounds
   if (sizes.value.length > weightsMax)
     return refuse(
@@ -72,24 +112,36 @@ export function planExchange(
       'draft-invalid',
       `"exchange": so many voters need ${exchanges} exchanges, at most ${EXCHANGES_MAX}; say reserve: false, or leave out the exchange`,
     )
-  const first =
-    surroundings.drafted === undefined
-      ? timesOf('exchange', fields, defaultTimes(election, surroundings.now), surroundings)
-      : ok(surroundings.drafted)
+  return sizes
+}
+
+function roundsOf({ reserve }: ExchangeFields): number {
+  return reserve === false ? 1 : 2
+}
+
+function planTimes(
+  { election, exchange }: ElectionWithExchange,
+  sizes: readonly ExchangeSize[],
+  safeMs: number,
+  surroundings: ExchangeSurroundings,
+): Result<ExchangePlan, PlanRefusal> {
+  const { now, drafted, parameters } = surroundings
+  const { reserve: wanted = true } = exchange
+  const closesBy = election.opensAt - safeMs
+  const preset = defaultFirst(exchange, election, closesBy, now)
+  const first = drafted === undefined ? timesOf('exchange', exchange, preset, surroundings) : ok(drafted)
   if (!first.ok) return first
-  const room = roomFault('the exchange', first.value, election, sizes.value, surroundings.parameters)
+  const room = roomFault('the exchange', first.value, election, sizes, parameters)
   if (room !== undefined) return refuse('draft-invalid', room)
-  if (wanted === false) return ok({ sizes: sizes.value, first: first.value })
-  const { opensAt, closesAt } = first.value
-  const third = opensAt + Math.floor((election.opensAt - opensAt) / 3)
-  const preset = { opensAt: third, closesAt: third + closesAt - opensAt }
-  const reserve = timesOf('exchange.reserve', wanted === true ? {} : wanted, preset, surroundings)
+  if (wanted === false) return ok({ sizes, first: first.value })
+  const second = defaultReserve(first.value, election, closesBy)
+  const reserve = timesOf('exchange.reserve', wanted === true ? {} : wanted, second, surroundings)
   if (!reserve.ok) return reserve
   const fault =
     reserveFault(reserve.value, first.value) ??
-    roomFault('the exchange in reserve', reserve.value, election, sizes.value, surroundings.parameters)
+    roomFault('the exchange in reserve', reserve.value, election, sizes, parameters)
   return fault === undefined
-    ? ok({ sizes: sizes.value, first: first.value, reserve: reserve.value })
+    ? ok({ sizes, first: first.value, reserve: reserve.value })
     : refuse('draft-invalid', `"exchange": ${fault}; choose other times, or say reserve: false`)
 }
 
@@ -97,12 +149,48 @@ export function planExchange(
 const UNITS_S: readonly number[] = [
   86_400, 43_200, 21_600, 10_800, 3600, 1800, 900, 600, 300, 120, 60, 30, 10,
 ]
+const MINUTE_MS = 60_000
 
-/** Opens three units before the election: three days, or less if the election opens soon. */
-function defaultTimes({ opensAt }: ElectionDraft, now: number): ExchangeTimes {
+/**
+ * Opens three units before the election: three days, or less if the election opens soon. Opens earlier if
+ * the last exchange can then close by `closesBy`, and voters keep a quarter of the time to log in.
+ */
+function defaultFirst(
+  fields: ExchangeFields,
+  { opensAt }: ElectionDraft,
+  closesBy: number,
+  now: number,
+): ExchangeTimes {
   const unit = 1000 * (UNITS_S.find((seconds) => 6000 * seconds <= opensAt - now) ?? UNITS_S.at(-1)!)
-  const opens = opensAt - 3 * unit
-  return { opensAt: opens, closesAt: opens + Math.min(3_600_000, unit / 2) }
+  const length = Math.min(3_600_000, unit / 2)
+  const usual = opensAt - 3 * unit
+  const latest = closesBy - roundsOf(fields) * length
+  const canMove = fields.closesAt === undefined && latest >= now + (opensAt - now) / 4
+  const opens = canMove ? Math.min(usual, latest) : usual
+  return { opensAt: opens, closesAt: opens + length }
+}
+
+/** Opens after a third of the time from the first exchange to the election, or earlier to close by `closesBy`. */
+function defaultReserve(first: ExchangeTimes, { opensAt }: ElectionDraft, closesBy: number): ExchangeTimes {
+  const length = first.closesAt - first.opensAt
+  const usual = first.opensAt + Math.floor((opensAt - first.opensAt) / 3)
+  const latest = closesBy - length
+  const opens = latest >= first.closesAt ? Math.min(usual, latest) : usual
+  return { opensAt: opens, closesAt: opens + length }
+}
+
+/** Adds an opening that would do, if the last exchange closes less than `safeMs` before the election. */
+function withSafeOpening(
+  plan: ExchangePlan,
+  election: ElectionDraft,
+  safeMs: number,
+  now: number,
+): ExchangePlan {
+  const { closesAt } = plan.reserve ?? plan.first
+  if (closesAt + safeMs <= election.opensAt) return plan
+  // Default times move with the opening. They fit if it is twice as far away as the room that they need.
+  const earliest = Math.max(closesAt + safeMs, now + 2 * safeMs) + HAND_SIGNING_MS
+  return { ...plan, safeOpensAt: Math.ceil(earliest / MINUTE_MS) * MINUTE_MS }
 }
 
 function timesOf(
@@ -172,6 +260,23 @@ export function mixingTimes(
   const allMs = (of: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>): number =>
     turns * mixingTurnMs(1, voters, of)
   return { leastMs: allMs(quick), mostMs: allMs(parameters) }
+}
+
+/**
+ * How long before the election an exchange must close, so that as many trustees can miss their turns as the
+ * threshold tolerates. Zero if it tolerates none.
+ */
+function safeRoomMs(election: ElectionDraft, sizes: readonly ExchangeSize[], parameters: Parameters): number {
+  const missed = election.trustees.length - election.trusteeThreshold
+  if (missed <= 0) return 0
+  // A turn grows with the ballots. If the file does not count the voters, a group can be full.
+  const largest = Math.max(
+    ...sizes.map(({ voters = EXCHANGE_VOTERS_MAX, groups }) => Math.ceil(voters / groups)),
+  )
+  const turnMs = mixingTurnMs(1, largest, parameters)
+  // One more turn is for the decryption.
+  const ms = mixingTimes(election, sizes, parameters).mostMs + (missed + 1) * turnMs + EXCHANGE_SIGNING_MS
+  return Math.ceil(ms / 1000) * 1000
 }
 
 function roomFault(

@@ -20,6 +20,9 @@ export const ENROLMENT: Texts['enrolment'] = {
   oneVoteEach: 'Bei mehreren Gruppen geht das nur, wenn jede Person eine Stimme hat.',
   fewAlike: (sizes) =>
     `Wähler verbergen sich nur unter denen mit gleich vielen Stimmen. In so kleinen Gruppen können andere erraten, wer abgestimmt hat. So groß sind solche Gruppen auf Ihrer Liste: ${sizes}.`,
+  tightExchange: (time) =>
+    'Wenn ein Treuhänder nicht antwortet, kann die Stimmabgabe vielleicht nicht beginnen. ' +
+    `Damit genug Zeit bleibt, verschieben Sie den Beginn auf: ${time}.`,
   noExchange: (votes) =>
     `Personen mit dieser Stimmenzahl können sich nicht anmelden: ${votes}. Bei der Veröffentlichung war sie nicht vorgesehen. Berichtigen Sie das Verzeichnis, oder schreiben Sie eine neue Abstimmung und übernehmen Sie das Verzeichnis, bevor Sie sie veröffentlichen.`,
   schedule: 'Vor der Stimmabgabe',

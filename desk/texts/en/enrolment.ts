@@ -22,6 +22,9 @@ export const ENROLMENT = {
   oneVoteEach: 'With several groups, this works only if everybody has one vote.',
   fewAlike: (sizes: string): string =>
     `Voters hide only among those with the same number of votes. In groups as small as these, others can guess who has voted. Sizes of such groups on your list: ${sizes}.`,
+  tightExchange: (time: string): string =>
+    'Voting may not be able to begin if one trustee does not respond. ' +
+    `To leave enough time, change the start of voting to ${time}.`,
   noExchange: (votes: string): string =>
     `People with this number of votes cannot log in: ${votes}. The election has no exchange for them. Correct the list, or write a new election and bring the list before you publish it.`,
   schedule: 'Before the vote',

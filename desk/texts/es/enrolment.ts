@@ -20,6 +20,9 @@ export const ENROLMENT: Texts['enrolment'] = {
   oneVoteEach: 'Con varios grupos, esto solo funciona si cada persona tiene un voto.',
   fewAlike: (sizes) =>
     `Los votantes se ocultan solo entre quienes tienen el mismo número de votos. En grupos tan pequeños, otros pueden adivinar quién ha votado. Tamaño de esos grupos en su lista: ${sizes}.`,
+  tightExchange: (time) =>
+    'Si un custodio no responde, puede que la votación no llegue a comenzar. ' +
+    `Para dejar tiempo suficiente, cambie el comienzo a esta fecha: ${time}.`,
   noExchange: (votes) =>
     `Las personas con este número de votos no pueden iniciar sesión: ${votes}. La votación se publicó sin preverlo. Corrija la lista, o escriba una votación nueva e incorpore la lista antes de publicarla.`,
   schedule: 'Antes de la votación',

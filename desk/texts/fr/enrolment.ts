@@ -20,6 +20,9 @@ export const ENROLMENT: Texts['enrolment'] = {
   oneVoteEach: 'Avec plusieurs groupes, cela ne fonctionne que si chaque personne a une seule voix.',
   fewAlike: (sizes) =>
     `Les électeurs ne se cachent que parmi ceux qui ont le même nombre de voix. Dans d’aussi petits groupes, d’autres peuvent deviner qui a voté. Taille de ces groupes sur votre liste : ${sizes}.`,
+  tightExchange: (time) =>
+    'Si un dépositaire ne répond pas, le vote risque de ne pas pouvoir commencer. ' +
+    `Pour laisser assez de temps, reportez le début du vote au ${time}.`,
   noExchange: (votes) =>
     `Les personnes qui ont ce nombre de voix ne peuvent pas se connecter : ${votes}. Ce n’était pas prévu quand le vote a été publié. Corrigez la liste, ou écrivez un nouveau vote et apportez la liste avant de le publier.`,
   schedule: 'Avant le vote',

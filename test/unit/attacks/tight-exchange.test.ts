@@ -1,0 +1,70 @@
+/** Trustees let their turns to shuffle pass, so that the roll of an election comes too late. */
+import { strict as assert } from 'node:assert'
+import { unwrap } from '../../../base/index.ts'
+import { accessFacts } from '../../../desk/draft/access.ts'
+import { TEXTS } from '../../../desk/texts/en.ts'
+import { type ElectionDraft, mixingTurnMs } from '../../../ledger/index.ts'
+import { exchangeWarnings } from '../../../office/drafts/exchange-drafts.ts'
+import type { ExchangeFields } from '../../../office/drafts/exchange-field.ts'
+import * as plans from '../../../office/drafts/exchange-plan.ts'
+import { DRAFT } from '../../support/desk-drafts.ts'
+import { aDraft, aGenesis, aTrustee } from '../../support/ledger-builders.ts'
+
+const MINUTE = 60_000
+const NOW = Date.UTC(2027, 4, 1, 8)
+const { parameters } = aGenesis()
+const AROUND = { now: NOW, parameters }
+const VOTERS = 9000
+/** Two trustees of five are silent, and the others need their whole turns. */
+const TURNS_MS = 5 * mixingTurnMs(1, VOTERS, parameters)
+
+function anElection(opensAt: number): ElectionDraft {
+  const trustees = [1, 2, 3, 4, 5].map((i) => aTrustee(`trustee ${i}`))
+  return aDraft({ opensAt, closesAt: opensAt + MINUTE, mandatoryTrustees: [], trustees, trusteeThreshold: 3 })
+}
+
+function planned(fields: ExchangeFields, election: ElectionDraft) {
+  const plan = unwrap(plans.planExchange({ voters: VOTERS, ...fields }, election, AROUND))
+  const warning = exchangeWarnings(plan, election, parameters).find((text) => /misses its turn/.test(text))
+  return { plan, warning, roomMs: election.opensAt - (plan.reserve ?? plan.first).closesAt }
+}
+
+function assertSafeAsAdvised(fields: ExchangeFields, warning: string | undefined): void {
+  const advised = Date.parse(/opensAt to (\S+)$/.exec(warning ?? '')?.[1] ?? assert.fail('no warning'))
+  const again = planned(fields, anElection(advised))
+  assert.ok(again.roomMs >= TURNS_MS && again.warning === undefined)
+}
+
+describe('an exchange with silent trustees', () => {
+  it('has default times that leave room for every missed turn that the threshold tolerates', () => {
+    for (let minutes = 50; minutes < 400; minutes += 7)
+      for (const fields of [{}, { reserve: false }]) {
+        const { plan, warning, roomMs } = planned(fields, anElection(NOW + minutes * MINUTE))
+        assert.ok(roomMs >= TURNS_MS && warning === undefined, `${minutes} minutes`)
+        assert.ok(plan.first.opensAt >= NOW + (minutes * MINUTE) / 4, 'voters have time to log in')
+      }
+  })
+
+  it('names an opening that would do if the election opens too soon for any such times', () => {
+    const fields = { reserve: false }
+    assertSafeAsAdvised(fields, planned(fields, anElection(NOW + 30 * MINUTE)).warning)
+  })
+
+  it('keeps tight times that the file names, and the command and the desk warn of them', () => {
+    const fields = { opensAt: '+60m', closesAt: '+105m', reserve: false }
+    const election = anElection(NOW + 120 * MINUTE)
+    const { plan, warning } = planned(fields, election)
+    assert.deepEqual(plan.first, { opensAt: NOW + 60 * MINUTE, closesAt: NOW + 105 * MINUTE })
+    assertSafeAsAdvised(fields, warning)
+    const facts = accessFacts(TEXTS, { ...DRAFT, exchange: true }, election, plan)
+    assert.match(JSON.stringify(facts), /if one trustee does not respond.*start of voting to .*2027/)
+  })
+
+  it('has the same times in all electorates of a poll, with room for the largest', () => {
+    const election = anElection(NOW + 60 * MINUTE)
+    const poll = [30, VOTERS].map((voters) => ({ election, exchange: { voters } }))
+    const [small, large] = unwrap(plans.planExchanges(poll, AROUND))
+    assert.deepEqual([small!.first, small!.reserve], [large!.first, large!.reserve])
+    assert.ok(election.opensAt - small!.reserve!.closesAt >= TURNS_MS)
+  })
+})

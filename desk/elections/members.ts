@@ -11,19 +11,18 @@ import type { Town } from '../network/town.ts'
 
 const READ_AT_ONCE = 8
 
-/** The groups of a verified poll never change, so they are read only once. */
-const verified = new WeakMap<Town, Map<string, readonly string[]>>()
+/** What the first `read` elections with the uuids of a poll prove. Drafts never change, so this stays true. */
+interface Verdict {
+  readonly read: number
+  readonly members: readonly string[] | undefined
+}
+
+const verdicts = new WeakMap<Town, Map<string, Verdict>>()
 
 /** Returns the uuids of the groups of a poll. Undefined unless the certified records prove a whole poll. */
 export async function membersOf(town: Town, id: string): Promise<readonly string[] | undefined> {
-  const polls = verified.get(town) ?? new Map<string, readonly string[]>()
-  verified.set(town, polls)
-  if (polls.has(id)) return polls.get(id)
-  const names = verifyPoll(town.trust.networkId, id, await recordsOf(town, id))
-  if (!names.ok) return undefined
-  const members = names.value.electorates.map((_, number) => electorateUuid(id, number))
-  polls.set(id, members)
-  return members
+  const known = verdicts.get(town)?.get(id)?.members
+  return known ?? (await membersIn(town, id, uuidsOf((await town.elections()).value ?? [])))
 }
 
 /** Returns the uuids of those elections that are groups of verified polls. */
@@ -32,13 +31,35 @@ export async function membersAmong(
   elections: readonly ElectionSummary[],
 ): Promise<ReadonlySet<string>> {
   const ids = new Set(elections.flatMap(({ uuid }) => pollIdIn(uuid) ?? []))
-  const members = await Promise.all([...ids].map((id) => membersOf(town, id)))
+  const listed = uuidsOf(elections)
+  const members = await Promise.all([...ids].map((id) => membersIn(town, id, listed)))
   return new Set(members.flatMap((uuids) => uuids ?? []))
 }
 
+function uuidsOf(elections: readonly ElectionSummary[]): ReadonlySet<string> {
+  return new Set(elections.map(({ uuid }) => uuid))
+}
+
+/** Reads the records again only if the list has a further election that could complete the poll. */
+async function membersIn(town: Town, id: string, listed: ReadonlySet<string>): Promise<Verdict['members']> {
+  const polls = verdicts.get(town) ?? new Map<string, Verdict>()
+  verdicts.set(town, polls)
+  const known = polls.get(id) ?? { read: 0, members: undefined }
+  if (known.members !== undefined) return known.members
+  if (known.read >= MAX_ELECTORATES || !listed.has(electorateUuid(id, known.read))) return undefined
+  const records = await recordsOf(town, id, listed)
+  const names = verifyPoll(town.trust.networkId, id, records)
+  const members = names.ok ? names.value.electorates.map((_, i) => electorateUuid(id, i)) : undefined
+  polls.set(id, { read: records.length, members })
+  return members
+}
+
 /** Reads the listed elections by number, up to the first that is missing. */
-async function recordsOf(town: Town, id: string): Promise<readonly ElectionRecord[]> {
-  const listed = new Set((await town.elections()).value?.map(({ uuid }) => uuid))
+async function recordsOf(
+  town: Town,
+  id: string,
+  listed: ReadonlySet<string>,
+): Promise<readonly ElectionRecord[]> {
   const records: ElectionRecord[] = []
   while (records.length < MAX_ELECTORATES) {
     const uuids = Array.from({ length: READ_AT_ONCE }, (_, i) => electorateUuid(id, records.length + i))

@@ -1,6 +1,6 @@
 /** The list of all elections of the network, by what visitors look for. The electorates of a poll are one entry. */
 import { exchangesAmong } from '../../election/any/index.ts'
-import { type ElectionSummary, pollIdIn } from '../../ledger/index.ts'
+import { type ElectionSummary, electorateUuid, MAX_ELECTORATES, pollIdIn } from '../../ledger/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import type { Words } from './words.ts'
@@ -19,6 +19,12 @@ const GROUPS: Readonly<Record<ElectionSummary['phase'], Group>> = {
   abandoned: 'abandoned',
 }
 
+interface Listed {
+  readonly elections: readonly ElectionSummary[]
+  /** The key of each one's administrator. */
+  readonly administrators: readonly string[]
+}
+
 /** An election or a poll. */
 export interface Entry {
   readonly id: string
@@ -31,10 +37,11 @@ export interface Entry {
 }
 
 /** Draws the list. */
-export function listScreen(words: Words, elections: readonly ElectionSummary[]): Screen {
+export function listScreen(words: Words, listed: Listed): Screen {
   const { texts } = words
-  if (elections.length === 0) return { title: texts.elections, body: [element('p', {}, texts.noElection)] }
-  const entries = entriesOf(elections)
+  if (listed.elections.length === 0)
+    return { title: texts.elections, body: [element('p', {}, texts.noElection)] }
+  const entries = entriesOf(listed)
   const lists = (Object.keys(texts.groups) as Group[]).flatMap((group) => {
     const some = entries.filter((entry) => entry.group === group)
     if (some.length === 0) return []
@@ -51,17 +58,16 @@ export function listScreen(words: Words, elections: readonly ElectionSummary[]):
   return { title: texts.elections, body: [element('p', {}, texts.about), search, ...lists, recountLink] }
 }
 
-/**
- * Puts the newest elections first. Only the poll's own page verifies that its electorates belong together. Here a poll
- * has the name and times of its first electorate, which no other administrator can add later.
- */
-export function entriesOf(elections: readonly ElectionSummary[]): readonly Entry[] {
+/** Puts the newest elections first. */
+export function entriesOf(listed: Listed): readonly Entry[] {
+  const { elections } = listed
+  const polls = pollsAmong(listed)
   const byId = new Map<string, ElectionSummary[]>()
   const exchanges = [...exchangesAmong(elections.map(({ uuid }) => uuid))]
   const hidden = new Set(exchanges.map(([exchange]) => exchange))
   for (const election of elections.filter(({ uuid }) => !hidden.has(uuid))) {
     // An ordinary election can have the id of a poll as its uuid.
-    const poll = pollIdIn(election.uuid)
+    const poll = polls.get(election.uuid)
     const key = poll === undefined ? election.uuid : `poll ${poll}`
     byId.set(key, [...(byId.get(key) ?? []), election])
   }
@@ -76,11 +82,34 @@ export function entriesOf(elections: readonly ElectionSummary[]): readonly Entry
         : {
             ...common,
             id: pollIdIn(uuid)!,
-            name: name.replace(/: [^:]*$/, ''),
+            name: pollName(name),
             group: GROUPS[leastAdvanced([first!, ...others])],
           }
     })
     .reverse()
+}
+
+/**
+ * Returns the poll's id for each uuid of an electorate. Electorates are numbered from 0 without a gap, and have
+ * the same administrator, times and poll's name. Only the poll's own page verifies the id, which needs the records.
+ */
+function pollsAmong({ elections, administrators }: Listed): ReadonlyMap<string, string> {
+  const common = new Map<string, string>()
+  for (const [i, { uuid, name, opensAt, closesAt }] of elections.entries())
+    if (pollIdIn(uuid) !== undefined && name.includes(': '))
+      common.set(uuid, JSON.stringify([administrators[i], opensAt, closesAt, pollName(name)]))
+  const polls = new Map<string, string>()
+  for (const [uuid, ofFirst] of common) {
+    const id = pollIdIn(uuid)!
+    if (uuid !== electorateUuid(id, 0)) continue
+    for (let i = 0; i < MAX_ELECTORATES && common.get(electorateUuid(id, i)) === ofFirst; i++)
+      polls.set(electorateUuid(id, i), id)
+  }
+  return polls
+}
+
+function pollName(electionName: string): string {
+  return electionName.split(': ').slice(0, -1).join(': ')
 }
 
 const ORDER: readonly ElectionSummary['phase'][] = [

@@ -20,8 +20,8 @@ export interface Observed {
 /** Reads an election or a poll, or without an id the list of all elections. */
 export async function observe({ client }: Network, id: string, words: () => Words): Promise<Observed> {
   if (id === '') {
-    const { elections } = await answered(client.elections())
-    return { draw: () => listScreen(words(), elections), isGoingOn: true }
+    const listed = await answered(client.elections())
+    return { draw: () => listScreen(words(), listed), isGoingOn: true }
   }
   const poll = isPollId(id) ? await client.poll(id) : undefined
   if (poll?.ok) return { draw: () => pollScreen(words(), poll.value), isGoingOn: !poll.value.isComplete }

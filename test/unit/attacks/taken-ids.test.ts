@@ -1,6 +1,8 @@
 /** Another administrator sees a draft on its way, and gets a draft of its own with the same uuid into a block first. */
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../base/index.ts'
+import { membersAmong } from '../../../desk/elections/members.ts'
+import type { Town } from '../../../desk/network/town.ts'
 import {
   type ElectionSummary,
   electorateUuid,
@@ -15,7 +17,7 @@ import { observe } from '../../../pages/results/observing.ts'
 import { withChainCommands } from '../../support/chain-commands.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from '../../support/desk-drafts.ts'
-import { aTrustee, extend, keyOf, signed, type TestChain } from '../../support/ledger-builders.ts'
+import { aDraft, aTrustee, extend, keyOf, signed, type TestChain } from '../../support/ledger-builders.ts'
 import { aNewestChain } from '../../support/newest-chain.ts'
 
 const DRAFT = `name: Pool
@@ -119,15 +121,42 @@ describe('a poll among whose ids another administrator drafts an election', () =
     )
   })
 
-  it("keeps its name in the observers' list", () => {
+  it("keeps its name and its electorates in the observers' list", () => {
     const id = 'A'.repeat(28)
-    const uuids = [`${id}zz`, id, electorateUuid(id, 0), electorateUuid(id, 1)]
-    const names = ['Demolition: all', 'Demolition', 'Pool: Athens', 'Pool: Piraeus']
-    const listed = uuids.map((uuid, i) => ({ uuid, name: names[i], phase: 'draft' }) as ElectionSummary)
+    const uuids = [`${id}zz`, id, ...[0, 1, 2].map((number) => electorateUuid(id, number))]
+    const names = ['Demolition: all', 'Demolition', 'Pool: Athens', 'Pool: Piraeus', 'Pool: Atlantis']
+    const elections = uuids.map((uuid, i) => ({ uuid, name: names[i], phase: 'draft' }) as ElectionSummary)
+    const entries = entriesOf({ elections, administrators: ['2', '2', '1', '1', '2'] })
     assert.deepEqual(
-      entriesOf(listed).map(({ name }) => name),
-      ['Demolition', 'Pool'],
+      entries.map(({ name, electorates }) => `${name} ${electorates}`),
+      ['Pool: Atlantis 1', 'Pool 2', 'Demolition 1', 'Demolition: all 1'],
     )
+  })
+
+  it("is not made up in the observers' list from uuids that only begin alike", () => {
+    const names = ['Budget', 'Chair']
+    const elections = names.map(
+      (name, i) => ({ uuid: electorateUuid('A'.repeat(28), i), name, phase: 'draft' }) as ElectionSummary,
+    )
+    assert.equal(entriesOf({ elections, administrators: ['1', '1'] }).length, 2)
+  })
+
+  it('is read again by the desk only when the list has a further group, if it is not whole', async () => {
+    const chain = aNewestChain()
+    const id = 'A'.repeat(28)
+    const listed = [{ uuid: electorateUuid(id, 0) }] as ElectionSummary[]
+    let reads = 0
+    const election = async (uuid: string): Promise<object> => {
+      reads++
+      return { value: { record: { draft: aDraft({ uuid }), administrator: keyOf('administrator 2') } } }
+    }
+    const elections = async (): Promise<object> => ({ value: listed })
+    const town = { trust: chain, election, elections } as unknown as Town
+    for (let i = 0; i < 3; i++) assert.equal((await membersAmong(town, listed)).size, 0)
+    assert.equal(reads, 1)
+    listed.push({ uuid: electorateUuid(id, 1) } as ElectionSummary)
+    await membersAmong(town, listed)
+    assert.equal(reads, 3)
   })
 
   it('is not replaced for observers by an election with its id when it cannot be read', async () => {

@@ -3,34 +3,14 @@
  * rewrites all live ones after a standstill. So an election takes *places* by its size, and an administrator has a
  * limited number of places at a time, in a day, and over the life of the network.
  */
-import { equalBytes, remembered, toHex } from '../base/index.ts'
-import { choiceCount } from '../election/index.ts'
+import { equalBytes, toHex } from '../base/index.ts'
 import * as limits from './limits.ts'
-import { draftCodec } from './record.ts'
 import type { State } from './state.ts'
-import { allTrustees } from './trustees.ts'
-import type { ElectionDraft, ElectionRecord } from './types.ts'
+import type { ElectionDraft } from './types.ts'
+import { placesOf } from './used-places.ts'
 import { elementAt } from './vector.ts'
 
 const DAY_MS = 86_400_000
-
-/** Counts the places of an election: one for an ordinary one, and more for a large draft, tally or key ceremony. */
-const placesOf: (draft: ElectionDraft) => number = remembered((draft) => {
-  const bytes = draftCodec.encode(draft).length
-  const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
-  const coefficients = draft.trustees.length * draft.trusteeThreshold
-  const parts = [bytes / 4096, choices / 16, allTrustees(draft).length / 8, coefficients / 256]
-  return parts.reduce((sum, part) => sum + Math.floor(part), 1)
-})
-
-/** The places of all elections ever drafted, by the administrator's key in hexadecimal. */
-export type UsedPlaces = ReadonlyMap<string, number>
-
-/** Adds the places of a new election. */
-export function withPlacesOf(used: UsedPlaces, { administrator, draft }: ElectionRecord): UsedPlaces {
-  const key = toHex(administrator)
-  return new Map(used).set(key, (used.get(key) ?? 0) + placesOf(draft))
-}
 
 /** Says why an administrator has no places for this draft in a block at `time`; undefined if it has. */
 export function faultOfPlaces(

@@ -18,6 +18,7 @@
  * than the threshold, the election is abandoned. The ceremony always ends, because each attempt has fewer members than the one before.
  *
  * ceremony-time.ts defines when a step ends, and when too little time is left for the remaining steps.
+ * ceremony-grace.ts shortens the steps of an exchange.
  *
  * Differences from the specification: the commitments are new, because in version 1 of Belenios the last dealer can choose the key (4.0
  * fixes that). Complaints are new; the trustees of Belenios stop and talk instead. Members publish no copy of the polynomial encrypted to

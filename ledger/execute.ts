@@ -16,6 +16,7 @@ import {
 } from './apply.ts'
 import { checkBallotRate, recentBallotsOf, withRecent } from './ballot-rate.ts'
 import { blockId, checkArrangement, checkHeader } from './block.ts'
+import { withGrace } from './ceremony-grace.ts'
 import { encodeCeremony } from './ceremony-ssz.ts'
 import { type CeremonyMoment, countedMs } from './ceremony-time.ts'
 import { checkIn, checkRoom } from './check.ts'
@@ -177,7 +178,8 @@ function apply(
     if (kind === 'paperTotals') return ok(applyPaperTotals(election, transaction))
     if (kind === 'partialDecryption') return applyDecryption(election, transaction)
     if (kind === 'mixingPart') return ok(applyMixingPart(election, transaction, moment, log))
-    return applyCeremonyStep(election, transaction, { id, moment, log })
+    const stepped = applyCeremonyStep(election, transaction, { id, moment, log })
+    return stepped.ok ? ok(withGrace(stepped.value, find, moment)) : stepped
   })()
   if (!applied.ok) return applied
   workspace.touched.set(election.index, applied.value)

@@ -105,7 +105,7 @@ The trustees make the key in a ceremony of four steps before the opening. A step
 and at most a day; it is shorter after a trustee was left out. A trustee who misses a step is left out. The ceremony
 waits for mandatory trustees until the opening; from protocol version 2 on, it only waits as long as the remaining steps
 still fit. The election is abandoned if fewer trustees than the threshold remain, or if a mandatory trustee is still
-missing then.
+missing then. From version 4 on, a step of an exchange ends sooner once enough trustees have answered.
 A card is what \`psephos trustee init\` prints.
 
 A question is one of these, or has Belenios' own form:

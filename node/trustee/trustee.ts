@@ -5,26 +5,24 @@
  * not final yet (T23). It answers each step only once, and under one draft (`answers.ts`).
  * It works for each administrator in a lane of its own (`lanes.ts`), and goes on reading its duties meanwhile.
  */
-import { AssertionFailure, ok, refuse, toHex } from '../../base/index.ts'
-import type { ElectionWithCeremony } from '../../client/index.ts'
+import { AssertionFailure, refuse, toHex } from '../../base/index.ts'
 import type { Random } from '../../crypto/index.ts'
-import { encodeTransaction, signTransaction, transactionId, withStep } from '../../ledger/index.ts'
+import { encodeTransaction, transactionId } from '../../ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import type { Decryptions } from '../home/trustee-decryptions.ts'
-import { trusteePublicKey, trusteeSigningKey } from '../keys/trustee-secrets.ts'
+import { trusteePublicKey } from '../keys/trustee-secrets.ts'
 import { MAX_ACTS_PER_ADMINISTRATOR, TRUSTEE_RETRY_MS } from '../limits.ts'
 import type { Logger } from '../log.ts'
-import { type Act, type Actor, act } from './acts.ts'
+import type { Actor } from './acts.ts'
 import { Answers } from './answers.ts'
-import type { OpenBatch, TrusteeBoard } from './board.ts'
+import type { TrusteeBoard } from './board.ts'
 import { Downloads } from './downloads.ts'
-import { type Duty, dutyOf, owedDutyOf } from './duty.ts'
 import { DecryptionGate } from './gate.ts'
 import { Lanes } from './lanes.ts'
 import { type Mixer, mixOnThread } from './mixer.ts'
-import { mixingJob, Publications } from './publications.ts'
+import { Publications } from './publications.ts'
+import { type Task, Tasks } from './tasks.ts'
 import { TicketOpener } from './tickets.ts'
-import { hashOf, workView } from './views.ts'
 
 interface Options {
   readonly networkId: Uint8Array
@@ -51,22 +49,11 @@ interface Offered {
   readonly at: number
 }
 
-/** A duty for which the trustee submits one transaction. */
-interface Task {
-  /** Names the transaction, with all that it depends on. */
-  readonly key: string
-  readonly administrator: string
-  /** For the log. */
-  readonly fields: { readonly election: string; readonly [name: string]: unknown }
-  readonly create: (actor: Actor, logger: Logger) => Promise<Act | undefined>
-}
-
 export class Trustee {
   readonly #dependencies: TrusteeDependencies
   readonly #actor: Actor
-  readonly #publicKey: Uint8Array
   readonly #gate: DecryptionGate
-  readonly #answers: Answers
+  readonly #tasks: Tasks
   readonly #publications: Publications
   readonly #tickets: TicketOpener
   readonly #downloads: Downloads
@@ -89,7 +76,6 @@ export class Trustee {
     const { random, clock, board, mixer = mixOnThread } = dependencies
     const publicKey = trusteePublicKey(seed)
     this.#dependencies = dependencies
-    this.#publicKey = publicKey
     const transaction: Actor['transaction'] = (id) => board.transaction(id)
     this.#actor = { networkId, seed, random, transaction, pause: () => clock.pause() }
     this.#downloads = new Downloads(this.#actor)
@@ -98,8 +84,9 @@ export class Trustee {
     this.#publications = new Publications(publicKey, { mixer, clock, onChange })
     const gate = this.#gate
     const answers = new Answers(this.#actor, { ...dependencies, gate })
-    this.#answers = answers
     this.#tickets = new TicketOpener(this.#actor, publicKey, { ...dependencies, mixer, gate, answers })
+    const parts = { board, gate, answers, publications: this.#publications, tickets: this.#tickets }
+    this.#tasks = new Tasks(this.#actor, publicKey, parts)
   }
 
   /** Starts to check the elections: now, after each call of `look`, and regularly, because a submitted transaction may be lost while no new blocks arrive. */
@@ -150,7 +137,7 @@ export class Trustee {
   /** Reads the duties, forgets those that are gone, and starts the passes. It does not wait for any act. */
   async #assign(): Promise<void> {
     if (!this.#isActive()) return
-    const tasks = await this.#tasks()
+    const tasks = await this.#tasks.read()
     this.#present = new Set(tasks.map(({ key }) => key))
     this.#downloads.keep(this.#present)
     for (const known of [this.#offered, this.#refused])
@@ -186,64 +173,6 @@ export class Trustee {
       else if (await this.#lanes.run(administrator, () => this.#offer(task))) acts++
     }
     await this.#gate.end(administrator)
-  }
-
-  async #tasks(): Promise<Task[]> {
-    const { board } = this.#dependencies
-    const elections = await board.elections()
-    for (const record of board.resting?.() ?? []) await this.#answers.note(record)
-    const batches = await board.batches()
-    this.#keepWork([...elections, ...(board.decrypting?.() ?? [])])
-    return [
-      ...elections.flatMap((election) => this.#taskOf(election) ?? []),
-      ...batches.flatMap((open) => this.#ticketTaskOf(open) ?? []),
-    ]
-  }
-
-  /**
-   * Keeps the recounts, shuffles and decryptions that these elections may still need, also between the trustee's turns.
-   * Otherwise work that takes longer than a turn would never end.
-   */
-  #keepWork(elections: readonly ElectionWithCeremony[]): void {
-    const owed = elections.flatMap((election) => {
-      const duty = election.record.phase === 'decrypting' && owedDutyOf(election, this.#publicKey)
-      return duty ? [{ election, work: workView(this.#actor.networkId, duty, election) }] : []
-    })
-    this.#gate.keepChecks(owed.map(({ election }) => election))
-    this.#publications.keep(new Set(owed.map(({ work }) => work)))
-  }
-
-  #taskOf(election: ElectionWithCeremony): Task | undefined {
-    const duty = dutyOf(election, this.#publicKey)
-    if (duty === undefined) return undefined
-    const { record, ceremony } = election
-    const { kind, mixing } = duty
-    const isCeremony = record.phase === 'draft'
-    const work = workView(this.#actor.networkId, duty, election)
-    // Each part of a shuffle or decryption is a transaction of its own, signed for the trustee's present step.
-    const key = hashOf(
-      work,
-      mixing?.before?.digest,
-      mixing && (record.safeguards?.mixingSteps[duty.place] ?? 0),
-    )
-    return {
-      key,
-      administrator: toHex(record.administrator),
-      fields: { election: record.draft.uuid, duty: kind, attempt: ceremony.attempt },
-      create: (actor, logger) =>
-        isCeremony ? this.#answer(actor, duty, election) : this.#count(actor, work, duty, election, logger),
-    }
-  }
-
-  #ticketTaskOf(open: OpenBatch): Task | undefined {
-    const duty = this.#tickets.dutyOf(open)
-    if (duty === undefined) return undefined
-    return {
-      key: duty.key,
-      administrator: toHex(open.election.administrator),
-      fields: { election: open.election.draft.uuid, duty: duty.kind, batch: open.batch.number },
-      create: (actor) => this.#tickets.act(actor, duty, open),
-    }
   }
 
   /** Submits the transaction for a duty, again and again until the duty is gone. Returns whether it did so now. */
@@ -285,42 +214,5 @@ export class Trustee {
     else if (code === 'refused') logger.error('trustee: refuses its part', { reason })
     else logger.error('trustee: cannot do its part with the seed of this home', { reason })
     return undefined
-  }
-
-  /** The answer to a step of a ceremony. Undefined if it has to wait. */
-  async #answer(actor: Actor, duty: Duty, election: ElectionWithCeremony): Promise<Act | undefined> {
-    const made = await act(actor, duty, election)
-    return made.ok ? await this.#answers.release(duty, election, made.value) : made
-  }
-
-  /** The decryption of a tally, or the next part of a shuffle or decryption. Undefined if it has to wait. */
-  async #count(
-    actor: Actor,
-    work: string,
-    duty: Duty,
-    election: ElectionWithCeremony,
-    logger: Logger,
-  ): Promise<Act | undefined> {
-    const admitted = await this.#answers.admit(duty.place, election)
-    if (!admitted.ok) return admitted
-    const gate = this.#gate
-    const rows = duty.kind === 'shuffle' ? gate.checkedRows(election) : await gate.rowsToDecrypt(election)
-    if (rows === undefined) return undefined
-    if (duty.mixing === undefined) return await act(actor, duty, election)
-    if (!this.#publications.has(work)) {
-      const job = await mixingJob(actor, duty, election, rows)
-      if (!job.ok) return job
-      const { draft, administrator } = election.record
-      this.#publications.begin(
-        work,
-        { uuid: draft.uuid, administrator: toHex(administrator) },
-        job.value,
-        logger,
-      )
-    }
-    const part = this.#publications.next(work, duty.mixing.before)
-    if (part === undefined) return undefined
-    const { networkId, seed } = this.#actor
-    return ok(signTransaction(networkId, withStep(election.record, part), trusteeSigningKey(seed)))
   }
 }

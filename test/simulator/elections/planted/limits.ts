@@ -95,11 +95,16 @@ export const LIMITS: readonly PlantedBug[] = [
     rule: "only verified ballots count towards a voter's places in the pool",
     edits: [
       {
+        file: 'node/pool/holdings.ts',
+        find: '  entries(): ',
+        replace: '  all(): Held[] { return [...this.#held.values()] }\n  entries(): ',
+      },
+      {
         file: 'node/pool/pool.ts',
-        find: 'const crowded = this.#crowding(entry, admission)',
+        find: 'const crowded = this.#holdings.crowding(entry, admission)',
         replace:
-          'const named = [...this.#held.values()].filter((one) => slot !== undefined && one.entry.slot === slot)\n' +
-          'const crowded = named.length >= 3 ? BUSY : this.#crowding(entry, admission)',
+          'const named = this.#holdings.all().filter((one) => slot !== undefined && one.entry.slot === slot)\n' +
+          'const crowded = named.length >= 3 ? BUSY : this.#holdings.crowding(entry, admission)',
       },
     ],
     convictedBy: ['inclusion'],

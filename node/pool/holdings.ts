@@ -1,0 +1,171 @@
+/**
+ * The transactions that the pool holds, from their arrival until a block takes them or makes them invalid.
+ * `pool.ts` decides which ones arrive, and has them verified.
+ */
+import { assert } from '../../base/index.ts'
+import type { Decoded, Rejection } from '../../ledger/index.ts'
+import { electionRecord } from '../../ledger/index.ts'
+import type { Chain, Committed } from '../chain/chain.ts'
+import type { Clock } from '../clock.ts'
+import { admissionOf, COME_LATER, EARLY } from './admission.ts'
+import type { Sender } from './arrivals.ts'
+import { EarlyBallots } from './early.ts'
+import { MAY_BECOME_VALID, type PoolEntry, type PoolOutcome, type Slot, slotOf } from './entry.ts'
+import { BUSY, type Held, SLOT_FULL } from './held.ts'
+import { Rechecks } from './rechecks.ts'
+import { type PoolLimits, PoolSpace } from './space.ts'
+
+export class Holdings {
+  readonly space: PoolSpace
+  readonly #chain: Chain
+  readonly #clock: Clock
+  /** The transactions that wait or are being verified, by id. */
+  readonly #held = new Map<string, Held>()
+  readonly #early = new EarlyBallots()
+  readonly #rechecks = new Rechecks()
+  readonly #listeners: ((entry: PoolEntry) => void)[] = []
+  readonly #adopters: ((entry: PoolEntry) => void)[] = []
+
+  constructor(limits: PoolLimits, { chain, clock }: { readonly chain: Chain; readonly clock: Clock }) {
+    this.#chain = chain
+    this.#clock = clock
+    this.space = new PoolSpace(
+      limits,
+      (uuid) => electionRecord(chain.state(), uuid)?.administrator,
+      (entry) => this.#isDeferred(entry),
+    )
+  }
+
+  onAdded(listener: (entry: PoolEntry) => void): void {
+    this.#listeners.push(listener)
+  }
+
+  onAdopted(listener: (entry: PoolEntry) => void): void {
+    this.#adopters.push(listener)
+  }
+
+  find(id: string): Held | undefined {
+    return this.#held.get(id)
+  }
+
+  entries(): readonly PoolEntry[] {
+    return [...this.#held.values()].flatMap(({ link }) => link?.value ?? [])
+  }
+
+  /** Counts the early ballots of a share. */
+  earlyIn(share: string): number {
+    return this.#early.countOf(share)
+  }
+
+  /** Keeps an early ballot out of blocks until its time has come. */
+  defer(entry: PoolEntry): void {
+    this.#early.add(entry, this.space.shares)
+  }
+
+  /** Holds a transaction during its verification. */
+  arrive(one: Held, from: Sender): void {
+    this.#held.set(one.entry.id, one)
+    this.space.arrivals.note(from, one.minimumOf, one.entry.bytes.length, 1)
+  }
+
+  /** Ends the verification of these transactions, and forgets those that were not taken. */
+  leave(entries: readonly Held[], from: Sender): void {
+    for (const one of entries) {
+      one.isArriving = false
+      this.space.arrivals.note(from, one.minimumOf, one.entry.bytes.length, -1)
+      if (one.link === undefined) this.#held.delete(one.entry.id)
+    }
+  }
+
+  /** Gossip does not forward a message with an invalid part, so other nodes may lack a transaction that waits here. */
+  adopt(one: Held): void {
+    if (one.isAdopted || one.entry.isOurs) return
+    one.isAdopted = true
+    if (one.link !== undefined) for (const listener of this.#adopters) listener(one.entry)
+  }
+
+  admission(decoded: Decoded): PoolOutcome {
+    return admissionOf(decoded, this.#chain.state(), this.#clock.now())
+  }
+
+  /** A block sorts its ballots by id and may refuse the last as too many. So it gets only a voter's oldest ballot. */
+  #isDeferred(entry: PoolEntry): boolean {
+    if (entry.isRepeat && this.space.slots.of(entry.slot)[0] !== entry) return true
+    return this.#early.has(entry.id) && this.admission(entry) === EARLY
+  }
+
+  /** The answer to a transaction whose slot is full. The pool asks before the verification and after it. */
+  crowding(entry: PoolEntry, admission: PoolOutcome): PoolOutcome | undefined {
+    const isFull = this.space.slots.isFull(entry)
+    if (admission !== EARLY) return isFull ? SLOT_FULL : undefined
+    return isFull || !this.#mayBeEarly(entry) ? COME_LATER : undefined
+  }
+
+  #mayBeEarly({ transaction }: PoolEntry): boolean {
+    return this.#early.countOf(this.space.shares.groupOf(transaction)) < this.space.limits.maxEarly
+  }
+
+  /** The answer to a valid transaction. Its slot and its share may have filled during the verification. */
+  placed(entry: PoolEntry, admission: PoolOutcome): PoolOutcome {
+    if (!this.space.mayWait(entry)) return BUSY
+    return this.crowding(entry, admission) ?? admission
+  }
+
+  /** Lets a valid transaction wait for a block. */
+  take(one: Held, entry: PoolEntry): void {
+    assert(one.link === undefined, 'a transaction waits once')
+    one.entry = entry
+    one.link = this.space.add(entry)
+    for (const listener of this.#listeners) listener(entry)
+    if (one.isAdopted) for (const listener of this.#adopters) listener(entry)
+  }
+
+  drop(rejected: ReadonlyMap<string, Rejection>): void {
+    // A rejected transaction uses up its share's turn. Otherwise a party could stay first in line with invalid ones.
+    this.space.shares.served(new Set(rejected.keys()))
+    for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(id)
+  }
+
+  /** Returns the entry if it waited. */
+  #remove(id: string): PoolEntry | undefined {
+    const one = this.#held.get(id)
+    if (one?.link === undefined) return undefined
+    this.space.remove(one.link)
+    one.link = undefined
+    this.#early.delete(id)
+    if (!one.isArriving) this.#held.delete(id)
+    return one.entry
+  }
+
+  /** Checks a voter's waiting ballots again, because a final one may have been the last of this minute. */
+  #checkAgain(voter: Slot): void {
+    for (const entry of [...this.space.slots.of(voter)]) {
+      const admission = this.admission(entry)
+      this.#early.delete(entry.id)
+      if (admission === EARLY && this.#mayBeEarly(entry)) this.defer(entry)
+      else if (admission === EARLY || admission.code !== 'accepted') this.#remove(entry.id)
+    }
+  }
+
+  /** Removes the transactions that the block made final or invalid, and defers ballots that it made early. */
+  afterCommit(committed: Committed): void {
+    const { transactions } = committed.block
+    this.space.shares.served(new Set(transactions.map(({ id }) => id)))
+    const voters: Slot[] = []
+    for (const { id, transaction } of transactions) {
+      const slot = this.#remove(id)?.slot
+      const voter = transaction.kind === 'ballot' ? (slot ?? slotOf(transaction, committed.state)) : undefined
+      if (voter !== undefined) voters.push(voter)
+    }
+    const { slots } = this.space
+    slots.noteBlock(voters, committed.state.head.time)
+    for (const voter of voters) if (slots.of(voter).length > 0) this.#checkAgain(voter)
+    const takesBallots = (uuid: string): boolean => {
+      const phase = electionRecord(committed.state, uuid)?.phase
+      return phase === 'open' || phase === 'frozen'
+    }
+    for (const entry of this.#rechecks.due(this.space.shares.doubtful(takesBallots)))
+      if (entry.transaction.kind === 'ballot' || this.admission(entry).code !== 'accepted')
+        this.#remove(entry.id)
+  }
+}

@@ -1,0 +1,148 @@
+/** Turns a trustee's duties into tasks, each of which creates one transaction. `trustee.ts` runs them. */
+import { ok, toHex } from '../../base/index.ts'
+import type { ElectionWithCeremony } from '../../client/index.ts'
+import { signTransaction, withStep } from '../../ledger/index.ts'
+import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
+import type { Logger } from '../log.ts'
+import { type Act, type Actor, act } from './acts.ts'
+import type { Answers } from './answers.ts'
+import type { OpenBatch, TrusteeBoard } from './board.ts'
+import { type Duty, dutyOf, owedDutyOf } from './duty.ts'
+import type { DecryptionGate } from './gate.ts'
+import { mixingJob, type Publications } from './publications.ts'
+import type { TicketOpener } from './tickets.ts'
+import { hashOf, workView } from './views.ts'
+
+/** A duty for which the trustee submits one transaction. */
+export interface Task {
+  /** Names the transaction, with all that it depends on. */
+  readonly key: string
+  readonly administrator: string
+  /** For the log. */
+  readonly fields: { readonly election: string; readonly [name: string]: unknown }
+  readonly create: (actor: Actor, logger: Logger) => Promise<Act | undefined>
+}
+
+interface Dependencies {
+  readonly board: TrusteeBoard
+  readonly gate: DecryptionGate
+  readonly answers: Answers
+  readonly publications: Publications
+  readonly tickets: TicketOpener
+}
+
+export class Tasks {
+  readonly #actor: Actor
+  readonly #publicKey: Uint8Array
+  readonly #board: TrusteeBoard
+  readonly #gate: DecryptionGate
+  readonly #answers: Answers
+  readonly #publications: Publications
+  readonly #tickets: TicketOpener
+
+  constructor(actor: Actor, publicKey: Uint8Array, dependencies: Dependencies) {
+    this.#actor = actor
+    this.#publicKey = publicKey
+    this.#board = dependencies.board
+    this.#gate = dependencies.gate
+    this.#answers = dependencies.answers
+    this.#publications = dependencies.publications
+    this.#tickets = dependencies.tickets
+  }
+
+  /** Reads the present duties from the board. */
+  async read(): Promise<Task[]> {
+    const board = this.#board
+    const elections = await board.elections()
+    for (const record of board.resting?.() ?? []) await this.#answers.note(record)
+    const batches = await board.batches()
+    this.#keepWork([...elections, ...(board.decrypting?.() ?? [])])
+    return [
+      ...elections.flatMap((election) => this.#taskOf(election) ?? []),
+      ...batches.flatMap((open) => this.#ticketTaskOf(open) ?? []),
+    ]
+  }
+
+  /**
+   * Keeps the recounts, shuffles and decryptions that these elections may still need, also between the trustee's turns.
+   * Otherwise work that takes longer than a turn would never end.
+   */
+  #keepWork(elections: readonly ElectionWithCeremony[]): void {
+    const owed = elections.flatMap((election) => {
+      const duty = election.record.phase === 'decrypting' && owedDutyOf(election, this.#publicKey)
+      return duty ? [{ election, work: workView(this.#actor.networkId, duty, election) }] : []
+    })
+    this.#gate.keepChecks(owed.map(({ election }) => election))
+    this.#publications.keep(new Set(owed.map(({ work }) => work)))
+  }
+
+  #taskOf(election: ElectionWithCeremony): Task | undefined {
+    const duty = dutyOf(election, this.#publicKey)
+    if (duty === undefined) return undefined
+    const { record, ceremony } = election
+    const { kind, mixing } = duty
+    const isCeremony = record.phase === 'draft'
+    const work = workView(this.#actor.networkId, duty, election)
+    // Each part of a shuffle or decryption is a transaction of its own, signed for the trustee's present step.
+    const key = hashOf(
+      work,
+      mixing?.before?.digest,
+      mixing && (record.safeguards?.mixingSteps[duty.place] ?? 0),
+    )
+    return {
+      key,
+      administrator: toHex(record.administrator),
+      fields: { election: record.draft.uuid, duty: kind, attempt: ceremony.attempt },
+      create: (actor, logger) =>
+        isCeremony ? this.#answer(actor, duty, election) : this.#count(actor, work, duty, election, logger),
+    }
+  }
+
+  #ticketTaskOf(open: OpenBatch): Task | undefined {
+    const duty = this.#tickets.dutyOf(open)
+    if (duty === undefined) return undefined
+    return {
+      key: duty.key,
+      administrator: toHex(open.election.administrator),
+      fields: { election: open.election.draft.uuid, duty: duty.kind, batch: open.batch.number },
+      create: (actor) => this.#tickets.act(actor, duty, open),
+    }
+  }
+
+  /** The answer to a step of a ceremony. Undefined if it has to wait. */
+  async #answer(actor: Actor, duty: Duty, election: ElectionWithCeremony): Promise<Act | undefined> {
+    const made = await act(actor, duty, election)
+    return made.ok ? await this.#answers.release(duty, election, made.value) : made
+  }
+
+  /** The decryption of a tally, or the next part of a shuffle or decryption. Undefined if it has to wait. */
+  async #count(
+    actor: Actor,
+    work: string,
+    duty: Duty,
+    election: ElectionWithCeremony,
+    logger: Logger,
+  ): Promise<Act | undefined> {
+    const admitted = await this.#answers.admit(duty.place, election)
+    if (!admitted.ok) return admitted
+    const gate = this.#gate
+    const rows = duty.kind === 'shuffle' ? gate.checkedRows(election) : await gate.rowsToDecrypt(election)
+    if (rows === undefined) return undefined
+    if (duty.mixing === undefined) return await act(actor, duty, election)
+    if (!this.#publications.has(work)) {
+      const job = await mixingJob(actor, duty, election, rows)
+      if (!job.ok) return job
+      const { draft, administrator } = election.record
+      this.#publications.begin(
+        work,
+        { uuid: draft.uuid, administrator: toHex(administrator) },
+        job.value,
+        logger,
+      )
+    }
+    const part = this.#publications.next(work, duty.mixing.before)
+    if (part === undefined) return undefined
+    const { networkId, seed } = this.#actor
+    return ok(signTransaction(networkId, withStep(election.record, part), trusteeSigningKey(seed)))
+  }
+}

@@ -5,6 +5,7 @@
 import { ok, plainCell, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { CELL_LENGTH_MAX, COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
 import { isHeading } from './headings.ts'
+import { QuotedLines } from './quoted-lines.ts'
 import type { Row } from './table.ts'
 
 const SEPARATORS = ['\t', ';', ',', '|'] as const
@@ -31,13 +32,14 @@ function separatorOf(text: string): Separator | undefined {
   })
   // If nothing can be read, the error is that of a separator.
   if (readings.length === 0) return present[0]
-  const withHeading = readings
-    .map(({ separator, rows }) => ({
-      separator,
-      width: rows.find(({ cells }) => isHeading(cells))?.cells.length ?? 0,
-    }))
-    .sort((a, b) => b.width - a.width)
-  if ((withHeading[0]?.width ?? 0) > 1) return withHeading[0]?.separator
+  // The first heading decides, because a name further down can look like a heading with another separator.
+  const [headed] = readings
+    .flatMap(({ separator, rows }) => {
+      const heading = rows.find(isWideHeading)
+      return heading === undefined ? [] : [{ separator, line: heading.number, width: heading.cells.length }]
+    })
+    .sort((a, b) => a.line - b.line || b.width - a.width)
+  if (headed !== undefined) return headed.separator
   // Spreadsheet programs write a separator after the only column if a cell beside it once had a text.
   const [start = ''] = /^.*\S/m.exec(text) ?? []
   const atEnd = readings.find(
@@ -50,6 +52,10 @@ function separatorOf(text: string): Separator | undefined {
     return wide.length > 0 && !(separator === ',' && wide.every(isNameWithComma))
   })
   return columns[0]?.separator
+}
+
+function isWideHeading({ cells }: Row): boolean {
+  return cells.length > 1 && isHeading(cells)
 }
 
 /** Whether a line with one comma is a name such as "Weiß, Jörg", which German spreadsheets write without quotation marks. */
@@ -68,6 +74,11 @@ function split(
   let line = 1
   let startedOn = 1
   let at = 0
+  const isSample = linesMax === SAMPLE_LINES
+  // A fault below a heading must not make the reader choose another separator, with which it sees no fault.
+  const fail = (detail: string): ReturnType<typeof split> =>
+    isSample && rows.some(isWideHeading) ? ok(rows) : refuse('csv-malformed', detail)
+  const quoted = new QuotedLines(separator)
   while (at < text.length && line <= linesMax) {
     if (cells.length === 0) startedOn = line
     let cell: string
@@ -75,29 +86,29 @@ function split(
     while (text[at] === ' ') at++
     if (text[at] === '"') {
       const end = closingQuote(text, at + 1)
-      if (end === -1)
-        return refuse('csv-malformed', `line ${line}: a quotation mark opens a cell and is never closed`)
+      if (end === -1) return fail(`line ${line}: a quotation mark opens a cell and is never closed`)
       cell = text.slice(at + 1, end).replaceAll('""', '"')
-      line += lineEndsIn(cell)
       at = end + 1
       // Names such as "Mimi" Rot have quotation marks of their own.
       const rest = endOfCell(text, at, separator)
-      if (text.slice(at, rest).trim() !== '') cell = text.slice(start, rest)
+      const hasRest = text.slice(at, rest).trim() !== ''
+      if (cell.length <= CELL_LENGTH_MAX) line += quoted.addCell(cell, line, hasRest)
+      if (hasRest) cell = text.slice(start, rest)
       at = rest
     } else {
       at = endOfCell(text, at, separator)
       cell = text.slice(start, at)
     }
     if (cell.length > CELL_LENGTH_MAX)
-      return refuse('csv-malformed', `line ${startedOn}: a cell has more than ${CELL_LENGTH_MAX} characters`)
-    if (cells.length >= COLUMNS_MAX)
-      return refuse('csv-malformed', `line ${startedOn}: more than ${COLUMNS_MAX} columns`)
+      return fail(`line ${startedOn}: a cell has more than ${CELL_LENGTH_MAX} characters`)
+    if (cells.length >= COLUMNS_MAX) return fail(`line ${startedOn}: more than ${COLUMNS_MAX} columns`)
     cells.push(plainCell(cell.trim()))
     if (text[at] === separator && separator !== undefined) {
       at++
       // A separator at the very end begins one more cell, which is empty.
       if (at < text.length) continue
     }
+    if (cells.length > 1 || cells[0] !== '') quoted.addRow(cells.length)
     while (cells.at(-1) === '') cells.pop()
     // A copy is as small as possible; arrays that grow reserve more than short rows need.
     if (cells.length > 0) rows.push({ number: startedOn, cells: cells.slice() })
@@ -107,7 +118,8 @@ function split(
     at++
     line++
   }
-  return ok(rows)
+  const fault = isSample ? undefined : quoted.fault()
+  return fault === undefined ? ok(rows) : refuse('csv-malformed', fault)
 }
 
 function closingQuote(text: string, from: number): number {
@@ -120,8 +132,4 @@ function endOfCell(text: string, from: number, separator: Separator | undefined)
   let at = from
   while (at < text.length && text[at] !== separator && text[at] !== '\n' && text[at] !== '\r') at++
   return at
-}
-
-function lineEndsIn(text: string): number {
-  return text.match(/\r\n?|\n/g)?.length ?? 0
 }

@@ -191,12 +191,19 @@ function legacyOf(bytes: Uint8Array): Result<Text, TextRefusal> {
       unclear(
         'file-unreadable',
         'encoding',
-        `it is neither Unicode nor in a code page that its letters show; ${WAY_OUT}`,
+        `it is neither Unicode nor in a code page that its letters show (see line ${firstOddLine(bytes)}); ` +
+          WAY_OUT,
       )
     )
   if (rival !== undefined && best.fit - rival.fit < LEAD_MIN)
     return unclear('file-unreadable', 'encoding', doubt(best, rival))
   return decodeAs(bytes, best.encoding)
+}
+
+/** Returns the first line that is not UTF-8. */
+function firstOddLine(bytes: Uint8Array): number {
+  const text = withPlainLineEnds(new TextDecoder().decode(bytes))
+  return lineAt(text, Math.max(0, text.indexOf('\ufffd')))
 }
 
 /** Enough text to know its language. */

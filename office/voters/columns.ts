@@ -4,6 +4,7 @@ import { type ColumnKind, headingKey, isHeading, kindOf } from '../reading/headi
 import type { List } from '../reading/read.ts'
 import type { Row, Sheet } from '../reading/table.ts'
 import { unclear } from '../reading/unclear.ts'
+import { filledIn } from './doubtful-rows.ts'
 import { readVotes } from './votes.ts'
 
 /** Columns that a person names: by heading, by number from 1, or by letter. */
@@ -78,7 +79,9 @@ function headingOf(rows: readonly Row[], { nameColumn, weightColumn }: ColumnOpt
   for (const row of rows.slice(0, TITLE_ROWS_MAX)) {
     const isNamed = given.some((name) => row.cells.some((cell) => headingKey(cell) === headingKey(name!)))
     const known = row.cells.filter((cell) => kindOf(cell) !== undefined).length
-    if ((isNamed || isHeading(row.cells)) && known + (isNamed ? 100 : 0) > most) {
+    // Below a heading, a row that is no wider is a voter, whatever words the voter has chosen.
+    const isWider = best === undefined || filledIn(row) > filledIn(best)
+    if ((isNamed || (isWider && isHeading(row.cells))) && known + (isNamed ? 100 : 0) > most) {
       best = row
       most = known + (isNamed ? 100 : 0)
     }

@@ -11,6 +11,7 @@ import { readList } from '../reading/read.ts'
 import type { Row, Sheet } from '../reading/table.ts'
 import type { Person } from './directory.ts'
 import { cleanName, faultOfName } from './names.ts'
+import { credentialsOf, faultOfUnread, proofsOf, type ReadEntry, unreadText } from './unread.ts'
 
 /** A line of such a file. */
 export interface Holder extends Person {
@@ -34,20 +35,35 @@ export function readHolders(bytes: Uint8Array): Result<readonly Holder[], Creden
     heading.findIndex((cell, i) => i !== nameAt && i !== credentialAt && kindOf(cell) === kind)
   const [id, email] = [at('id'), at('email')]
   const holders: Holder[] = []
+  const read: ReadEntry[] = []
+  const width = Math.max(heading.length, credentialAt + 1)
   for (const { number, cells } of rows) {
+    if (cells.slice(width).some(hasCredential)) return refuse('credentials-invalid', unreadText(number))
+    const credential = cells[credentialAt] ?? ''
+    const text = cells.join()
+    // Beside a private credential, a voter's number can look like a public one.
+    const [visible = ''] = credentialsOf(isCredential(credential) ? text : credential)
+    read.push({ credential: visible, proof: proofsOf(text)[0] })
     const name = cleanName(cells[nameAt] ?? '')
     const fault = faultOfName(name)
     if (fault !== undefined) return refuse('credentials-invalid', `line ${number}: ${fault}`)
     holders.push({
       line: number,
       name,
-      credential: cells[credentialAt] ?? '',
+      credential,
       ...(id >= 0 && cells[id] !== undefined && { id: cells[id] }),
       ...(email >= 0 && cells[email] !== undefined && { email: cells[email] }),
       columns: Object.fromEntries(heading.map((column, i) => [column, cells[i] ?? ''])),
     })
   }
-  return ok(holders)
+  // Callers refuse a row without a credential by its line.
+  const isWhole = holders.every(({ credential }) => hasCredential(credential))
+  const fault = isWhole ? faultOfUnread(bytes, read) : undefined
+  return fault === undefined ? ok(holders) : refuse('credentials-invalid', fault)
+}
+
+function hasCredential(cell: string): boolean {
+  return isCredential(cell) || credentialsOf(cell).length > 0
 }
 
 interface Layout {
@@ -65,6 +81,8 @@ const HEADING_ROWS_MAX = 10
 function layoutIn(sheets: readonly Sheet[]): Layout {
   for (const { rows } of sheets)
     for (const [i, { cells: heading }] of rows.slice(0, HEADING_ROWS_MAX).entries()) {
+      // A row with a credential is a voter, also one with the name "credential". No heading comes after it.
+      if (heading.some(hasCredential)) break
       const credentialAt = heading.findIndex((cell) => headingKey(cell) === 'credential')
       if (credentialAt === -1) continue
       const named = heading.findIndex((cell) => kindOf(cell) === 'name')

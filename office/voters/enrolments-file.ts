@@ -3,12 +3,22 @@
  * line or a list. Files of single voters can be concatenated.
  */
 import * as z from 'zod'
-import { csvLine, fromHex, ok, plainCell, type Refusal, type Result, refuse } from '../../base/index.ts'
+import {
+  csvLine,
+  fromHex,
+  ok,
+  plainCell,
+  type Refusal,
+  type Result,
+  refuse,
+  toHex,
+} from '../../base/index.ts'
 import { type Enrolment, type EnrolmentTexts, enrolmentTexts } from '../../election/index.ts'
 import { headingKey, kindOf } from '../reading/headings.ts'
 import { readList } from '../reading/read.ts'
 import { readTextBytes } from '../reading/text.ts'
 import { faultOfName } from './names.ts'
+import { credentialsOf, faultOfUnread } from './unread.ts'
 
 /** An entry and its place. `enrolment` is undefined if the entry is malformed. */
 export interface EnrolmentEntry {
@@ -35,9 +45,15 @@ export function readEnrolments(
   const text = readTextBytes(bytes)
   const entries =
     text.ok && /^\s*[[{]/.test(text.value.text) ? ok(entriesInJson(text.value.text)) : entriesInList(bytes)
-  return entries.ok && entries.value.length === 0
-    ? refuse('enrolments-invalid', 'there is no entry in it; ask for the file again, or leave it out')
-    : entries
+  if (!entries.ok) return entries
+  if (entries.value.length === 0)
+    return refuse('enrolments-invalid', 'there is no entry in it; ask for the file again, or leave it out')
+  const read = entries.value.flatMap(({ enrolment }) =>
+    enrolment ? [{ credential: toHex(enrolment.credential), proof: toHex(enrolment.proof) }] : [],
+  )
+  // Callers refuse a malformed entry by its place, so the lines are compared only when all entries are whole.
+  const fault = read.length === entries.value.length ? faultOfUnread(bytes, read) : undefined
+  return fault === undefined ? entries : refuse('enrolments-invalid', fault)
 }
 
 /** Reads an object per line, or a list. Objects that go over several lines, and commas too many, are what editors and other programs make of them. */
@@ -72,7 +88,10 @@ function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
   const list = readList(bytes)
   if (!list.ok) return refuse('enrolments-invalid', list.error.detail)
   const rows = list.value.sheets[0]?.rows ?? []
-  const top = rows.slice(0, HEADING_ROWS_MAX).findIndex(({ cells }) => isHeadingOfEntries(cells))
+  const first = rows.findIndex(({ cells }) => credentialsOf(cells.join()).length > 0)
+  // A heading below an entry came with one voter's file, and says nothing about the others.
+  const titles = rows.slice(0, first === -1 ? HEADING_ROWS_MAX : Math.min(first, HEADING_ROWS_MAX))
+  const top = titles.findIndex(({ cells }) => isHeadingOfEntries(cells))
   const heading = rows[top]?.cells ?? []
   const nameAt = heading.findIndex((cell) => kindOf(cell) === 'name')
   return ok(

@@ -11,6 +11,7 @@ import { Directory, type Person } from './directory.ts'
 import { nameKey } from './names.ts'
 import { readPaperCode } from './paper-codes.ts'
 import { CREDENTIAL_BYTES, type Registered, readRegister } from './register.ts'
+import { readScans } from './scans.ts'
 import type { VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
 
@@ -36,9 +37,6 @@ export interface PaperOptions extends VoterOptions {
   readonly station?: string | undefined
 }
 
-const NO_CODE =
-  'this is not the code of a voter. If a clerk wrote it, put it into a separate file, without --station'
-
 /** Reads the voters of a file, each once, and looks them up in the registers by number, e-mail address or name. */
 export async function readPaperVoters(
   uuid: string,
@@ -47,27 +45,31 @@ export async function readPaperVoters(
   options: PaperOptions,
   desk: Pick<Desk, 'confirms'>,
 ): Promise<readonly PaperVoter[]> {
+  const { station } = options
+  if (station !== undefined) {
+    const credentials = await readScans(file, { uuid, station })
+    const holderOf = holdersAmong(await readRegisters(uuid, registers))
+    const once = new Map(credentials.map((credential) => [toHex(credential), credential]))
+    return [...once.values()].map((one) => ({ ...byCredential(one, holderOf(one)), isCode: true }))
+  }
   const list = await votersIn(file, options, desk)
   const people = await readRegisters(uuid, registers)
   const register = new Directory(people)
   const holderOf = holdersAmong(people)
+  const lost = list.leftOut.find(({ text }) => register.find({ name: text }) !== undefined)
+  if (lost !== undefined)
+    throw new OfficeError(
+      'voters-invalid',
+      `${file}: line ${lost.line}: "${lost.text}" looks like a heading or sum, but is also a voter; ` +
+        "delete the line, or write the voter's public credential instead",
+    )
   const faults: string[] = []
   const voters = new Map<string, PaperVoter>()
   const codeFaults: string[] = []
   for (const [i, voter] of list.voters.entries()) {
-    const code = readPaperCode(voter.name, { uuid, station: options.station })
-    if (code !== undefined) {
-      if ('fault' in code) codeFaults.push(`line ${list.lines[i]}: ${code.fault}`)
-      else
-        voters.set(toHex(code.credential), {
-          ...byCredential(code.credential, holderOf(code.credential)),
-          isCode: true,
-        })
-      continue
-    }
-    // Voters choose what a scanner reads, so a name or a bare credential here could strike off another voter.
-    if (options.station !== undefined) {
-      codeFaults.push(`line ${list.lines[i]}: ${NO_CODE}`)
+    const code = readPaperCode(voter.name, { uuid })
+    if (code !== undefined && 'fault' in code) {
+      codeFaults.push(`line ${list.lines[i]}: ${code.fault}`)
       continue
     }
     const bare = fromHex(voter.name, CREDENTIAL_BYTES)

@@ -8,6 +8,7 @@ import { type ListRefusal, type ReadOptions, readList } from '../reading/read.ts
 import type { Row } from '../reading/table.ts'
 import { unclear } from '../reading/unclear.ts'
 import { type ColumnOptions, type Columns, type Layout, layoutOf } from './columns.ts'
+import { hasAddress, hasNumber, isClearTitle, likenessTo } from './doubtful-rows.ts'
 import { cleanName, faultOfName, nameKey } from './names.ts'
 import { isDated, isTitle, isTotal } from './notes.ts'
 import { readVotes, withoutExponent } from './votes.ts'
@@ -116,11 +117,7 @@ function votersAmong(
   const top = heading === undefined ? -1 : rows.indexOf(heading)
   const words = heading?.cells.join('\n')
   const isVoter = (row: Row, i: number): boolean => {
-    const isNote =
-      i <= top ||
-      row.cells.join('\n') === words ||
-      isTotal(nameIn(row.cells, columns) || labelOf(row)) ||
-      isFooter(row, i)
+    const isNote = i <= top || row.cells.join('\n') === words || isSum(row, columns) || isFooter(row, i)
     if (isNote && i !== top)
       leftOut.push({ line: row.number, text: row.cells.filter((cell) => cell !== '').join(' ') })
     return !isNote
@@ -135,6 +132,8 @@ function votersAmong(
     heading !== undefined &&
     [columns.weight, columns.id, columns.email].some((column) => column !== undefined)
   const voters = rows.filter(isVoter)
+  const doubt = doubtOf(rows, voters, top, columns)
+  if (doubt !== undefined) return refuse('voters-invalid', doubt)
   if (voters.length === 0) return refuse('voters-invalid', 'there is no voter in it')
   const [first, second] = voters
   const dated = voters.filter((row) => isDated(labelOf(row)))
@@ -150,6 +149,45 @@ function votersAmong(
     'voters-invalid',
     `line ${odd.number}: "${labelOf(odd)}" looks like a ${odd === first ? 'title' : 'footer'}, not like a voter; delete the line, or write the heading "name" above the voters and only names below it`,
   )
+}
+
+function isSum(row: Row, columns: Columns): boolean {
+  return isTotal(nameIn(row.cells, columns) || labelOf(row)) && !hasAddress(row)
+}
+
+/** Names a row that would be left out although it can be a voter. `top` is the index of the heading, or -1. */
+function doubtOf(
+  rows: readonly Row[],
+  voters: readonly Row[],
+  top: number,
+  columns: Columns,
+): string | undefined {
+  const isLikeVoter = likenessTo(voters)
+  const above = rows.slice(0, Math.max(top, 0)).find((row) => !isClearTitle(row, rows) && isLikeVoter(row))
+  if (above !== undefined)
+    return (
+      `line ${above.number}: "${labelOf(above)}" can be a voter, but line ${rows[top]!.number} looks like ` +
+      'the heading; delete the line that is no voter, or move the heading to the first line'
+    )
+  let [count, votes, countBefore, votesBefore] = [0n, 0n, 0n, 0n]
+  for (const row of rows.slice(top + 1)) {
+    if (row === voters[Number(count)]) {
+      const own = readVotes(columns.weight === undefined ? '1' : (row.cells[columns.weight] ?? ''))
+      // The caller names this fault.
+      if (!own.ok) return undefined
+      count++
+      votes += own.value
+    } else if (isSum(row, columns)) {
+      if (isLikeVoter(row) && !hasNumber(row, [count, votes, count - countBefore, votes - votesBefore]))
+        return (
+          `line ${row.number}: "${labelOf(row)}" can be a voter, because it has no sum of the lines above it; ` +
+          "delete the line, or add the voter's full name or e-mail address"
+        )
+      countBefore = count
+      votesBefore = votes
+    }
+  }
+  return undefined
 }
 
 /** The first text of a row. */

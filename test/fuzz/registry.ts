@@ -74,6 +74,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/records/opened.ts readOpened': 'readTransaction, readBallot',
   'client/records/days.ts readDays': 'readBallot, readOldBlocks, decodeTransaction',
   'office/voters/paper-voters.ts readPaperVoters': 'readVoterList, readEnrolments, readHolders',
+  'office/voters/scans.ts readScans': 'readWorkbook, parsePaperCode',
   'office/voters/paper-codes.ts readPaperCode': 'parsePaperCode',
   'office/voters/register.ts readRegister': 'readEnrolments, readHolders',
   'office/voters/participation.ts readParticipation': 'readRegister, archivedBallots',

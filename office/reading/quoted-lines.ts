@@ -1,0 +1,45 @@
+/**
+ * Finds rows that quotation marks have swallowed. A cell can have several lines, as an address has. But if one
+ * person's text opens a quotation mark and a later text closes it, the rows between them become such a cell.
+ */
+
+/** Collects the cells in quotation marks and the widths of the rows of a text. */
+export class QuotedLines {
+  readonly #separator: string | undefined
+  /** The number of rows by their width. */
+  readonly #widths = new Map<number, number>()
+  /** The first cell that has a whole line of a width. A mark that does not end its cell fits every width. */
+  readonly #cells = new Map<number, { readonly from: number; readonly to: number }>()
+
+  constructor(separator: string | undefined) {
+    this.#separator = separator
+  }
+
+  /** Notes a cell that begins on line `from`, and returns the number of its line ends. */
+  addCell(cell: string, from: number, hasTextAfterMark: boolean): number {
+    if (!/[\r\n]/.test(cell)) return 0
+    const lines = cell.split(/\r\n?|\n/)
+    const whole = lines.slice(1, -1).filter((line) => line.trim() !== '')
+    const widths = hasTextAfterMark
+      ? [Number.POSITIVE_INFINITY]
+      : whole.map((line) => (this.#separator === undefined ? 1 : line.split(this.#separator).length))
+    for (const width of widths)
+      if (!this.#cells.has(width)) this.#cells.set(width, { from, to: from + lines.length - 1 })
+    return lines.length - 1
+  }
+
+  addRow(width: number): void {
+    this.#widths.set(width, (this.#widths.get(width) ?? 0) + 1)
+  }
+
+  /** Names the first cell with a line that is as wide as most rows; undefined if there is none. */
+  fault(): string | undefined {
+    const [usual = 1] = [...this.#widths].sort((a, b) => b[1] - a[1] || a[0] - b[0])[0] ?? []
+    const [, cell] = [...this.#cells].find(([width]) => width >= usual) ?? []
+    return (
+      cell &&
+      `line ${cell.from}: a quotation mark makes one cell of lines ${cell.from} to ${cell.to}; remove the mark. ` +
+        'If they are one cell, write it on one line, or save the list as .xlsx'
+    )
+  }
+}

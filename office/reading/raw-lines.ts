@@ -1,0 +1,34 @@
+/**
+ * Looks at the lines of a file without reading it as a table. A file that is joined from the texts of several
+ * people has no structure that can be trusted: one person's heading, quotation mark or byte-order mark changes
+ * how the lines of the others are read. Codes, credentials and proofs are ASCII, so the bytes always show them.
+ */
+
+/** Splits bytes at line ends. ASCII is right in any encoding, also if UTF-16 begins in the middle. */
+export function rawLines(bytes: Uint8Array): readonly string[] {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+    .toString('latin1')
+    .replace(/\0+|\xef\xbb\xbf|\xff\xfe|\xfe\xff/g, '')
+    .split(/\r\n?|\n/)
+}
+
+/**
+ * Returns the number of the first line with a value that a reader has missed, or undefined. `valuesIn` finds the
+ * values of a line. Each value in `read` accounts for one of them; capitals do not count.
+ */
+export function firstUnread(
+  lines: readonly string[],
+  valuesIn: (line: string) => readonly string[],
+  read: readonly string[],
+): number | undefined {
+  const left = new Map<string, number>()
+  const add = (value: string, change: number): number => {
+    const key = value.toLowerCase()
+    const count = (left.get(key) ?? 0) + change
+    left.set(key, count)
+    return count
+  }
+  for (const value of read) add(value, 1)
+  const at = lines.findIndex((line) => valuesIn(line).some((value) => add(value, -1) < 0))
+  return at === -1 ? undefined : at + 1
+}

@@ -1,0 +1,41 @@
+/** Makes sure that a reader of entries or registers has missed no voter of a file. */
+import { firstUnread, rawLines } from '../reading/raw-lines.ts'
+
+/** What a reader has made of one entry or row, in hexadecimal. */
+export interface ReadEntry {
+  readonly credential: string
+  readonly proof?: string | undefined
+}
+
+/** Returns the public credentials in a text. */
+export function credentialsOf(text: string): readonly string[] {
+  return text.match(/(?<![\da-f])[\da-f]{64}(?![\da-f])/gi) ?? []
+}
+
+/** Returns the proofs that follow a credential, as `credentials enrol` writes them in CSV or JSON. */
+export function proofsOf(text: string): readonly string[] {
+  return text.match(/(?<=[\da-f]{64}(?:,|","proof":"))[\da-f]{128}/gi) ?? []
+}
+
+/** Names the first line with a credential or proof that is not in `read`; undefined if there is none. */
+export function faultOfUnread(bytes: Uint8Array, read: readonly ReadEntry[]): string | undefined {
+  const lines = rawLines(bytes)
+  const credentials = read.map(({ credential }) => credential.toLowerCase())
+  const known = new Set(credentials)
+  const credentialIn = (line: string): readonly string[] => {
+    // A voter's number can look like a credential, so one credential accounts for its line.
+    const all = credentialsOf(line)
+    return all.length === 0 ? [] : [all.find((one) => known.has(one.toLowerCase())) ?? all[0]!]
+  }
+  const proofs = read.flatMap(({ proof }) => proof ?? [])
+  const line = firstUnread(lines, proofsOf, proofs) ?? firstUnread(lines, credentialIn, credentials)
+  return line === undefined ? undefined : unreadText(line)
+}
+
+/** Says that the voter of a line would be lost, and what to do. */
+export function unreadText(line: number): string {
+  return (
+    `line ${line}: other text hides a voter on this line. Keep the voter, on a line of its own, ` +
+    'and remove what does not belong in the file, such as a quotation mark on an earlier line'
+  )
+}

@@ -10,26 +10,29 @@ export function logsIn({ files, exchanges = [] }: Situation): boolean {
   return files.logsIn === true || exchanges.length > 0
 }
 
-/** The exchanges that are held: the first ones, and those in reserve whose first one was abandoned. One for which nobody has enrolled needs no list, and is abandoned. */
+/**
+ * Returns the exchanges that are held: the first ones, and those in reserve whose first one was abandoned. It leaves
+ * out a group only if its people could enrol, and none did.
+ */
 export function heldExchanges({
   exchanges = [],
   files: { exchangesWithVoters },
 }: Situation): readonly ElectionWithCeremony[] {
   const statedBy = ({ record }: ElectionWithCeremony) => exchangeIn(record.draft.questions)
-  const isAbandoned = ({ record }: ElectionWithCeremony): boolean => record.phase === 'abandoned'
-  return exchanges
-    .filter((one) => statedBy(one)?.isReserve === false)
-    .map((first) => {
-      const stated = statedBy(first)
-      const reserve = exchanges.find((other) => {
-        const its = statedBy(other)
-        return its !== undefined && stated !== undefined && isReserveOf(its, stated)
-      })
-      return isAbandoned(first) && reserve !== undefined ? reserve : first
+  const hasVoters = ({ record }: ElectionWithCeremony): boolean =>
+    record.roll !== undefined || exchangesWithVoters?.includes(record.draft.uuid) !== false
+  const hasKey = ({ ceremony }: ElectionWithCeremony): boolean => ceremony.step === 'done'
+  return exchanges.flatMap((first) => {
+    const stated = statedBy(first)
+    if (stated === undefined || stated.isReserve) return []
+    const reserve = exchanges.find((other) => {
+      const its = statedBy(other)
+      return its !== undefined && isReserveOf(its, stated)
     })
-    .filter(
-      ({ record }) => record.roll !== undefined || exchangesWithVoters?.includes(record.draft.uuid) !== false,
-    )
+    const group = reserve === undefined ? [first] : [first, reserve]
+    if (group.some(hasKey) && !group.some(hasVoters)) return []
+    return first.record.phase === 'abandoned' ? [reserve ?? first] : [first]
+  })
 }
 
 /** The elections whose rolls follow from the enrolment: the exchanges that are held, or the election itself. */

@@ -267,4 +267,18 @@ describe('the tasks of an election with an exchange', () => {
     const all = { exchangesWithVoters: drafts.map(({ uuid }) => uuid) }
     assert.equal(tasks(all)[1], 'exchange: blocked exchange-abandoned')
   })
+
+  it('do not pass over a group whose voters have no ticket for its abandoned reserve', () => {
+    const drafts = [
+      anExchangeDraft(0),
+      anExchangeDraft(1, { weight: 5n }),
+      anExchangeDraft(2, { weight: 5n, isReserve: true }),
+    ]
+    const chain = aChainWithExchanges(drafts)
+    const { chunks, signatures } = aPreparation(chain.networkId, drafts[0]!, aRoll(3))
+    extend(chain, [...chunks, ...signatures])
+    extend(chain, [], drafts[2]!.opensAt)
+    const exchangesWithVoters = [drafts[0]!.uuid, drafts[1]!.uuid]
+    assert.equal(linesOf(chain, { exchangesWithVoters }, drafts)[4], 'exchange: blocked exchange-abandoned')
+  })
 })

@@ -9,15 +9,16 @@ import { fromHex } from '../base/index.ts'
 import { OfficeError } from '../office/error.ts'
 import type { VoterList } from '../office/index.ts'
 import { agreeingFiles, commonKeys, otherTerms, termsDiffer } from './agreement.ts'
+import { type Count, countsOf, heldIn, type Source } from './counts.ts'
 import { EntryCheck, readEntry } from './entry.ts'
 import { type EvidenceHead, readEntries, readHead } from './evidence.ts'
 import { DESK_NOTES_MAX } from './limits.ts'
 import { quoted, withAgreedNames } from './names.ts'
 import { type Listed, missingColumn, People } from './people.ts'
 import { type Found, standingEntries } from './standing.ts'
-import { exchangesOf, type Terms } from './terms.ts'
+import { exchangesOf, type Terms, termsText } from './terms.ts'
 import { ProviderKeys } from './token.ts'
-import { chooseFiles, type EvidenceFile as File } from './versions.ts'
+import { chooseFiles, type EvidenceFile as File, isFinal } from './versions.ts'
 
 /** A person on a roll, with the credential or ticket that stands there. */
 export interface Enrollee {
@@ -38,6 +39,7 @@ export interface MergeFault {
     | 'entries-replaced'
     | 'log-in-used'
     | 'ticket-shared'
+    | 'other-group'
   /** The registrar of the desk, if it concerns one. */
   readonly desk?: string
   readonly detail: string
@@ -69,14 +71,31 @@ export interface MergeSteps {
   readonly registrarName?: ((key: string) => string) | undefined
 }
 
+/** The merged files, and what other choices of files give. */
+export interface MergedChoices {
+  readonly merged: Merged
+  /** See {@link countsOf}. */
+  counts(): Iterable<Count>
+}
+
 const FILES_DIFFER = 'it has signed files with different entries after the end, so none of its files counts'
 
 /** Merges files of {@link writeEvidence}. */
 export async function mergeEvidence(
   paths: readonly string[],
   voters: VoterList,
-  { onEntry, ...known }: MergeSteps = {},
+  steps: MergeSteps = {},
 ): Promise<Merged> {
+  return (await mergeChoices(paths, [], voters, steps)).merged
+}
+
+/** Merges the files of `paths`. `otherPaths` are further signed files of the desks, which only the counts use. */
+export async function mergeChoices(
+  paths: readonly string[],
+  otherPaths: readonly string[],
+  voters: VoterList,
+  { onEntry, ...known }: MergeSteps,
+): Promise<MergedChoices> {
   const { files, given, faults: differing } = await countingFiles(paths, known)
   const heads = files.map(({ head }) => head)
   const { terms } = heads[0]!
@@ -109,15 +128,36 @@ export async function mergeEvidence(
         detail: `${count === 1 ? 'one entry does' : `${count} entries do`} not count: ${reason}`,
       })
   }
+  const sources = heads.map((head) => sourceOf(head, true))
+  for (const path of otherPaths) {
+    const head = await readHead(path)
+    if (termsText(head.terms) !== termsText(terms)) continue
+    for await (const kept of readEntries(path)) {
+      const found = await judge(kept.entry, check, entries)
+      if (typeof found !== 'string') found.files.add(sources.length)
+    }
+    sources.push(sourceOf(head, false))
+  }
   const valid = [...entries.values()].filter((one) => typeof one !== 'string')
-  const { standing, faults: conflicts } = standingEntries(valid, files.length)
+  const { standing, faults: conflicts } = standingEntries(heldIn(valid, [...files.keys()]), files.length)
   faults.push(...conflicts)
   for (const [file, { registrar }] of heads.entries()) faults.push(...missingIn(file, registrar, standing))
-  return {
-    ...{ terms, electionName: commonName(heads), desks: heads.map(({ registrar }) => registrar) },
-    ...{ people, rolls: rollsOf(terms, standing), enrolled: standing.length, faults },
+  const merged = {
+    terms,
+    electionName: commonName(heads),
+    desks: heads.map(({ registrar }) => registrar),
     given,
+    people,
+    rolls: rollsOf(terms, standing),
+    enrolled: standing.length,
+    faults,
   }
+  return { merged, counts: () => countsOf(valid, sources) }
+}
+
+function sourceOf(head: EvidenceHead, isCounting: boolean): Source {
+  const isEarly = head.exportedAt !== undefined && !isFinal(head)
+  return { registrar: head.key.registrar, isCounting, isEarly }
 }
 
 /** Returns the files with the terms of most desks, and a note on each other one. */

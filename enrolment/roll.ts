@@ -1,6 +1,7 @@
 /** Makes the rolls from the evidence of all desks, and writes them with the register: who has which entry. */
 import { join } from 'node:path'
 import { toHex } from '../base/index.ts'
+import { payloadHash, publicCredentialsJson, type RollEntry } from '../election/index.ts'
 import { type Desk, slowProgress } from '../office/desk.ts'
 import { OfficeError } from '../office/error.ts'
 import { makePrivateDirectory, requireFree } from '../office/files.ts'
@@ -11,9 +12,10 @@ import { writeRoll } from '../office/voters/credentials.ts'
 import { warnOfWeights } from '../office/voters/roll.ts'
 import { votersIn } from '../office/voters/voters-in.ts'
 import type { WeightReport } from '../office/voters/weight-report.ts'
+import { withAcceptedRolls } from './accepted.ts'
 import { completenessWarnings } from './completeness.ts'
 import { readLetters } from './letters.ts'
-import { type Enrollee, type Merged, type MergeFault, mergeEvidence } from './merge.ts'
+import { type Enrollee, type Merged, type MergeFault, mergeChoices } from './merge.ts'
 import type { Listed, People } from './people.ts'
 import { exchangesOf } from './terms.ts'
 
@@ -29,6 +31,10 @@ export interface MakeRollOptions extends VoterOptions {
   readonly registrars?: readonly string[]
   /** Names the registrar with this key, if the caller has read the names from the network. */
   readonly registrarName?: (key: string) => string
+  /** The hashes of accepted rolls in hexadecimal, by the ids (UUID) of their elections. See `accepted.ts`. */
+  readonly accepted?: ReadonlyMap<string, string>
+  /** Further signed files of the desks, from which an accepted roll can have been made. */
+  readonly otherFiles?: readonly string[]
 }
 
 export interface WrittenRoll {
@@ -69,20 +75,31 @@ export async function makeRolls(
   const { out, format = 'csv' } = options
   const list = await votersIn(options.voters, options, desk)
   const tell = slowProgress(desk)
-  const merged = await mergeEvidence(files, list, {
+  const choices = await mergeChoices(files, options.otherFiles ?? [], list, {
     registrars: options.registrars,
     registrarName: options.registrarName,
     onEntry: (done) => tell(() => `entries: ${done} verified`),
   })
+  const exchanges = exchangesOf(choices.merged.terms)
+  const isExchange = exchanges.size > 0
+  const isWeighted = list.isWeighted && !isExchange
+  // All voters of an exchange have the same weight, which their credentials get.
+  const entryOf = (credential: Uint8Array, weight: bigint): RollEntry => ({
+    credential,
+    weight: isExchange ? 1n : weight,
+  })
+  const entriesOf = (enrollees: readonly Enrollee[]): readonly RollEntry[] =>
+    enrollees.map(({ person, credential }) => entryOf(credential, person.weight))
+  const merged = withAcceptedRolls(choices, options.accepted ?? new Map(), (roll) =>
+    toHex(payloadHash(publicCredentialsJson(entriesOf(roll), isWeighted))),
+  )
   const { terms, people, faults, enrolled, desks, electionName } = merged
   warnOfFiles(merged, desk)
-  if (enrolled === 0)
+  if ([...merged.rolls.values()].every((roll) => roll.length === 0))
     throw new OfficeError(
       'nobody-enrolled',
       `no entry counts, so the roll would be empty${faults.length === 0 ? '' : `: ${faults.map(({ detail }) => detail).join('; ')}`}`,
     )
-  const exchanges = exchangesOf(terms)
-  const isExchange = exchanges.size > 0
   const letters = await readLetters(options.letters ?? [], merged.rolls, people, exchanges)
   const all = [...merged.rolls].map(([uuid, enrollees]) => {
     const own = letters.filter(({ election }) => election === uuid)
@@ -99,10 +116,8 @@ export async function makeRolls(
   const written: WrittenRoll[] = []
   for (const { election, enrollees, unnamed } of rolls) {
     const directory = placeOf(election)
-    const named = enrollees.map(({ person, credential }) => ({ credential, weight: person.weight }))
-    // All voters of an exchange have the same weight, which their credentials get.
-    const entries = [...named, ...unnamed].map((one) => (isExchange ? { ...one, weight: 1n } : one))
-    const roll = await writeRoll(directory, entries, list.isWeighted && !isExchange)
+    const entries = [...entriesOf(enrollees), ...unnamed.map((one) => entryOf(one.credential, one.weight))]
+    const roll = await writeRoll(directory, entries, isWeighted)
     const register = join(directory, `register.${format}`)
     await writeRegister(register, enrollees)
     const isReserve = exchanges.get(election)?.isReserve === true

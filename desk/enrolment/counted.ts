@@ -3,6 +3,7 @@ import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { toHex } from '../../base/index.ts'
 import { payloadHash } from '../../election/index.ts'
+import { finalFrom } from '../../enrolment/completeness.ts'
 import { exists } from '../../node/home/home.ts'
 import { readText } from '../../office/files.ts'
 import { ROLL_BYTES_MAX, VOTERS_BYTES_MAX } from '../../office/limits.ts'
@@ -39,8 +40,8 @@ export interface Counted {
   readonly at: number
   /** Whether the files are enough to sign. Undefined if an earlier release counted them. */
   readonly standing?: Standing
-  /** Whether accepted rolls decided the files or the standing. Then the files are counted again before signing. */
-  readonly followsAccepted?: boolean
+  /** Names the rolls that were accepted or open at the count; empty if none was accepted. */
+  readonly accepted?: string
   /** The keys of the registrars whose files are missing, or are from before the end. */
   readonly awaited?: readonly string[]
   /** The keys of the registrars whose files have no time of export. */
@@ -67,7 +68,7 @@ export const COUNTED: z.ZodType<Counted> = z.object({
   isExchange: z.boolean().default(false),
   ...{ closesAt: z.number().default(0), at: z.number().default(0) },
   standing: z.enum(STANDINGS).exactOptional(),
-  followsAccepted: z.boolean().exactOptional(),
+  accepted: z.string().exactOptional(),
   awaited: z.array(z.string()).exactOptional(),
   undated: z.array(z.string()).exactOptional(),
   brought: z.record(z.string(), z.number()).exactOptional(),
@@ -153,8 +154,10 @@ export async function matchingRolls(
   counted: Counted,
   accepted: ReadonlyMap<string, string>,
 ): Promise<readonly MadeRoll[]> {
-  // One desk alone can put any names beside the keys of a roll, so its file needs the clerk's word.
-  if (counted.desks.length < 2 && (counted.standing ?? 'agreed') !== 'agreed') return []
+  // One desk alone can put any names beside the keys of a roll, and an early file cannot contradict it.
+  const { standing = 'agreed', desks, at } = counted
+  const isWitnessed = standing === 'doubtful' && desks.length >= 2 && at >= finalFrom(counted)
+  if (standing !== 'agreed' && !isWitnessed) return []
   const rolls = counted.rolls.filter(({ election }) => accepted.has(election))
   const hashes = await rollHashes(folder, { ...counted, rolls })
   return rolls.filter(({ election }) => hashes.get(election) === accepted.get(election))

@@ -3,7 +3,7 @@
  * the folder `enrolment` of the election, and are made anew when a file is brought.
  */
 import { randomUUID } from 'node:crypto'
-import { cp, mkdir, readdir, rename, rm, stat } from 'node:fs/promises'
+import { readdir, rename, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { calendarTime } from '../../base/index.ts'
 import { agreeingFiles } from '../../enrolment/agreement.ts'
@@ -13,14 +13,12 @@ import { type MergeFault, verifyEvidence } from '../../enrolment/merge.ts'
 import { quoted } from '../../enrolment/names.ts'
 import { makeRolls } from '../../enrolment/roll.ts'
 import { chooseFiles, isFinal } from '../../enrolment/versions.ts'
-import { createDirectory } from '../../node/file-system.ts'
 import type { Desk } from '../../office/desk.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
-import { codesIn } from '../../office/voters/forget.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { COUNTED, type Counted, fileOf, folderOf, matchingRolls } from './counted.ts'
-import { keepFirstRegister } from './other-groups.ts'
+import { keepRegisters } from './registers.ts'
 import { standingOf } from './standing.ts'
 
 /** Maximum number of people that a stored fault names. */
@@ -34,6 +32,8 @@ export interface Expected {
   readonly registrarName: (key: string) => string
   /** The hashes of the accepted rolls in hexadecimal, by the ids (UUID) of their elections. */
   readonly accepted: ReadonlyMap<string, string>
+  /** The ids (UUID) of the elections whose accepted roll has this registrar's signature. */
+  readonly signed: readonly string[]
   /** The ids (UUID) of the elections or held exchanges that can still accept a roll, with or without voters. */
   readonly open: readonly string[]
   /** Whether a registrar has published a roll. It can follow from any file, so then none is dropped. */
@@ -47,6 +47,13 @@ interface Stored {
   readonly path: string
   readonly head: EvidenceHead
   readonly fingerprint: string
+}
+
+interface Choice {
+  readonly counting: readonly Stored[]
+  readonly others: readonly Stored[]
+  /** The keys of the registrars whose final files differ. */
+  readonly leftOut: readonly string[]
 }
 
 /**
@@ -88,15 +95,13 @@ export async function bringEvidence(
     )
     const brought = { path, head, registrar, fingerprint, broughtAt: newer?.broughtAt ?? Date.now() }
     const files = [...stored.filter((one) => !dropped.includes(one)), brought]
+    await keepRegisters(folder, await fileOf(folder).read(), expected)
     const counted = await countAll(folder, files, expected, desk)
     const name = `${fingerprint}.evidence`
     await rename(path, join(directory, name))
     for (const one of dropped) if (basename(one.path) !== name) await rm(one.path)
     const kept = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
-    await keepCount(folder, { ...counted, files: kept })
-    const matching = await matchingRolls(folder, counted, expected.accepted)
-    for (const roll of matching) await keepFirstRegister(folder, counted, roll)
-    if (matching.length > 0) await keepRoll(folder, counted)
+    await keepRegisters(folder, await keepCount(folder, { ...counted, files: kept }), expected)
   } finally {
     await rm(path, { force: true })
   }
@@ -104,7 +109,9 @@ export async function bringEvidence(
 
 /** Counts the stored files again. */
 export async function countAgain(folder: ElectionFolder, expected: Expected, desk: Desk): Promise<Counted> {
-  return keepCount(folder, await countAll(folder, await storedFiles(folder, expected), expected, desk))
+  const counted = await countAll(folder, await storedFiles(folder, expected), expected, desk)
+  await keepRegisters(folder, await keepCount(folder, counted), expected)
+  return counted
 }
 
 /** Notes the clerk's word that no more files will come. */
@@ -130,13 +137,7 @@ async function storedFiles(folder: ElectionFolder, { registrars }: Expected): Pr
   return files.filter(({ registrar }) => registrars.includes(registrar)).sort((a, b) => a.mtimeMs - b.mtimeMs)
 }
 
-/**
- * Counts the files. If that does not give the accepted rolls, it looks for the files that do: with each file of one
- * desk in turn, or with none of that desk. Clerks with the same files try them in the same order.
- *
- * A cheating registrar decides which roll is accepted first. So accepted rolls never choose the files for a roll that
- * is still to sign.
- */
+/** Counts the newest file of each desk. The other files only help to name the keys of accepted rolls. */
 async function countAll(
   folder: ElectionFolder,
   stored: readonly Stored[],
@@ -144,73 +145,44 @@ async function countAll(
   desk: Desk,
 ): Promise<Counted & Required<Pick<Counted, 'files'>>> {
   const { accepted, open, registrars } = expected
-  const { counting, leftOut } = await chooseFiles(stored)
+  const chosen = await chooseFiles(stored)
   const sorted = stored.toSorted((a, b) =>
     a.registrar + a.fingerprint < b.registrar + b.fingerprint ? -1 : 1,
   )
-  const without = (key: string): readonly Stored[] => counting.filter(({ registrar }) => registrar !== key)
-  const choices = [
-    ...sorted.filter((one) => !counting.includes(one)).map((one) => [...without(one.registrar), one]),
-    ...counting.map(({ registrar }) => without(registrar)),
-  ]
-  const outOf = (used: readonly Stored[]): readonly string[] =>
-    leftOut.map(({ registrar }) => registrar).filter((key) => !used.some((one) => one.registrar === key))
-  const rated = async (counted: Counted, used: readonly Stored[]) => {
-    const matches = (await matchingRolls(folder, counted, accepted)).length
-    return { counted, used, matches }
-  }
-  const tried = async (used: readonly Stored[]) =>
-    rated(await count(folder, used, outOf(used), expected, desk), used)
-  const hasOpenRoll = ({ rolls }: Counted): boolean => rolls.some(({ election }) => open.includes(election))
-  const plain = await tried(counting)
-  const isToSign = hasOpenRoll(plain.counted)
-  let best = plain
-  for (const used of choices) {
-    if (isToSign || best.matches === accepted.size) break
-    // Without the other files, a false one can name a column that the list lacks.
-    const next = await tried(used).catch((error: unknown) => {
-      if (error instanceof OfficeError && error.code === 'column-missing') return best
-      throw error
-    })
-    if (next.matches > best.matches && !hasOpenRoll(next.counted)) best = next
-  }
-  // No further file takes away or replaces the register of an accepted roll.
-  const before = await fileOf(folder).read()
-  const wasUsed = (one: Stored): boolean =>
-    before.files?.some(({ fingerprint, isUsed }) => isUsed && fingerprint === one.fingerprint) === true
-  const earlier = await rated({ ...before, at: Math.max(before.at, best.counted.at) }, stored.filter(wasUsed))
-  const isWhole = earlier.used.length > 0 && earlier.matches > 0 && earlier.matches === accepted.size
-  if (!isToSign && !hasOpenRoll(before) && (isWhole || earlier.matches > best.matches)) best = earlier
-  const { counted, used, matches } = best
-  // A missing file can have the only voters of an open exchange.
-  const isAgreed = matches > 0 && (open.length === 0 || plain.counted.standing === 'agreed')
+  const leftOut = chosen.leftOut.map(({ registrar }) => registrar)
+  const others = sorted.filter((one) => !chosen.counting.includes(one))
+  const counted = await count(folder, { counting: chosen.counting, others, leftOut }, expected, desk)
   const files = sorted.map((one) => {
     const { path, registrar, fingerprint } = one
-    return { name: basename(path), registrar, fingerprint, isUsed: used.includes(one) }
+    return { name: basename(path), registrar, fingerprint, isUsed: chosen.counting.includes(one) }
   })
   const brought = Object.fromEntries(
     registrars.flatMap((key) =>
       stored.filter((one) => one.registrar === key).map((one) => [key, one.broughtAt]),
     ),
   )
-  return {
-    ...counted,
-    ...(isAgreed && { standing: 'agreed' }),
-    followsAccepted: best !== plain || (isAgreed && counted.standing !== 'agreed'),
-    files,
-    brought,
-    leftOut: outOf(used),
-  }
+  // No clerk can confirm the files when nothing is left to sign.
+  const isSettled = open.length === 0 && (await matchingRolls(folder, counted, accepted)).length > 0
+  const standing = isSettled ? 'agreed' : counted.standing!
+  return { ...counted, standing, accepted: stateText(expected), files, brought, leftOut }
+}
+
+/** Whether the files were counted before the last roll was accepted or needed, or by an earlier release. */
+export function isStale(counted: Counted, expected: Expected): boolean {
+  return counted.standing === undefined || counted.accepted !== stateText(expected)
+}
+
+function stateText({ accepted, open }: Expected): string {
+  return accepted.size === 0 ? '' : [...accepted.values(), ...open].sort().join(' ')
 }
 
 async function count(
   folder: ElectionFolder,
-  files: readonly Stored[],
-  leftOut: readonly string[],
-  { voters, registrars, registrarName }: Expected,
+  { counting, others, leftOut }: Choice,
+  { voters, registrars, registrarName, accepted }: Expected,
   desk: Desk,
 ): Promise<Counted> {
-  const all = files.map((one) => ({ ...one, at: exportTime(one.head, one.broughtAt) }))
+  const all = counting.map((one) => ({ ...one, at: exportTime(one.head, one.broughtAt) }))
   const undated = all.filter(({ head }) => head.exportedAt === undefined).map(({ registrar }) => registrar)
   const empty = COUNTED.parse({ version: 1, undated, eligible: voters.voters })
   const agreeing = agreeingFiles(all)
@@ -228,6 +200,8 @@ async function count(
     out,
     registrars,
     registrarName,
+    accepted,
+    otherFiles: accepted.size === 0 ? [] : others.map(({ path }) => path),
   }
   const paths = all.map(({ path }) => path)
   const made = await makeRolls(paths, options, desk).catch((error: unknown) => {
@@ -265,16 +239,4 @@ async function keepCount(folder: ElectionFolder, counted: Counted): Promise<Coun
     if (name.startsWith('lists-') && name !== counted.lists)
       await rm(join(directory, name), { recursive: true })
   return counted
-}
-
-/** Puts the list and the register where the desk looks for those of voting codes, so that voters on paper can be struck off. */
-export async function keepRoll(folder: ElectionFolder, counted: Counted): Promise<void> {
-  if (counted.isExchange || (await codesIn(folder.credentials)).length > 0) return
-  // The clerk can have signed another list before.
-  await rm(folder.credentials, { recursive: true, force: true })
-  const from = join(folderOf(folder), counted.lists)
-  await createDirectory(folder.credentials, 'file-exists', async (out) => {
-    await mkdir(out, { recursive: true })
-    await cp(from, out, { recursive: true })
-  })
 }

@@ -14,7 +14,7 @@ import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
 import { tasksOf } from '../tasks/index.ts'
-import { signOnce } from './page.ts'
+import { signOnce } from './signing.ts'
 
 export const exchangedPage: Page = {
   path: 'exchanged',

@@ -6,14 +6,10 @@ import { equalBytes, toHex } from '../../base/index.ts'
 import { exchangeIn } from '../../election/any/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import { exists } from '../../node/home/home.ts'
-import { readInput, replaceFile } from '../../office/files.ts'
-import { CREDENTIALS_BYTES_MAX } from '../../office/limits.ts'
 import { type Registered, readRegister } from '../../office/voters/register.ts'
-import { readRoll } from '../../office/voters/roll.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import type { ElectionFolder } from '../folder/election.ts'
 import { keptPath } from '../voters/kept-register.ts'
-import { type Counted, type MadeRoll, matchingRolls, registerPath, rollPath } from './counted.ts'
+import { type Counted, type MadeRoll, matchingRolls, registerPath } from './counted.ts'
 
 /** What the rolls of other groups say against a roll. */
 export interface Overlap {
@@ -21,18 +17,6 @@ export interface Overlap {
   readonly twice: readonly string[]
   /** Whether this desk lacks the register of one of them. */
   readonly isUnknown: boolean
-}
-
-/** Keeps the register of an exchange's roll that is accepted or about to be signed. The first one stays. */
-export async function keepFirstRegister(
-  folder: ElectionFolder,
-  counted: Counted,
-  roll: MadeRoll,
-): Promise<void> {
-  if (!counted.isExchange) return
-  const path = keptPath(folder, (await readRoll(rollPath(folder, counted, roll))).hash)
-  if (await exists(path)) return
-  await replaceFile(path, await readInput(registerPath(folder, counted, roll), CREDENTIALS_BYTES_MAX), 0o600)
 }
 
 /** Returns the exchanges and reserves of the other groups with the same weight. A person has only one weight. */

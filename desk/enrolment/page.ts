@@ -1,14 +1,10 @@
 /** Who has enrolled: brings what the enrolment desks have, says who is missing, and signs the lists when enrolment is over. */
-import { fromHex, toHex } from '../../base/index.ts'
+import { equalBytes, fromHex, toHex } from '../../base/index.ts'
 import { finalFrom } from '../../enrolment/completeness.ts'
 import { LATE_ENTRY_MS } from '../../enrolment/limits.ts'
-import type { ElectionRecord } from '../../ledger/index.ts'
 import type { Desk } from '../../office/desk.ts'
-import { orFail } from '../../office/error.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
-import { withNetwork } from '../../office/network.ts'
 import { type Html, html } from '../../office/report/html.ts'
-import { publishRollFile, readRoll, signRollFile } from '../../office/voters/roll.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
@@ -26,16 +22,16 @@ import {
   readyText,
 } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
-import { isPassphrase, keyPath } from '../keys/offices.ts'
-import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import { isPassphrase } from '../keys/offices.ts'
 import { namesText } from '../names.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { acceptedRolls, enrolledIn } from '../tasks/enrolment.ts'
 import { dateText, timeText } from '../times.ts'
 import { agreementOf, filesHtml, otherListHtml } from './agreement.ts'
-import { type Counted, countedIn, missingPath, rollPath } from './counted.ts'
-import { bringEvidence, confirmCount, countAgain, type Expected, keepRoll } from './evidence.ts'
-import { keepFirstRegister, type Overlap, otherGroups, overlapOf, overlapOfAll } from './other-groups.ts'
+import { type Counted, countedIn, missingPath } from './counted.ts'
+import { bringEvidence, confirmCount, countAgain, type Expected, isStale } from './evidence.ts'
+import { type Overlap, overlapOfAll } from './other-groups.ts'
+import { signAll } from './signing.ts'
 
 export const enrolmentPage: Page = {
   path: 'enrolment',
@@ -76,7 +72,7 @@ ${await otherListHtml(visit, election)}
 ${agreement?.isSigned ? html`<p class="panel">${t.signed}</p>` : undefined}
 ${counted && agreement && filesHtml(visit, election, counted, agreement)}
 ${overlap?.twice.length ? html`<p class="panel">${t.twice(namesText(texts, overlap.twice))}</p>` : undefined}
-${counted && overlap && signing(visit, election, counted, overlap, mistakes)}
+${counted && (overlap ? signing(visit, election, counted, overlap, mistakes) : awaitedHtml(texts, election, counted))}
 ${
   !takesFiles(election)
     ? undefined
@@ -128,7 +124,12 @@ function expectedOf({ reading, situation }: ElectionVisit, voters: StoredList): 
   const open = enrolledIn({ ...situation, files: { ...situation.files, exchangesWithVoters: undefined } })
     .filter(({ roll, phase }) => roll === undefined && phase !== 'abandoned')
     .map(({ draft }) => draft.uuid)
-  return { voters, registrars, registrarName, open, accepted: acceptedRolls(situation), isPublished }
+  const signed = enrolledIn(situation)
+    .filter(({ roll }) =>
+      roll?.signers.some((key) => equalBytes(key, situation.registrar ?? new Uint8Array())),
+    )
+    .map(({ draft }) => draft.uuid)
+  return { voters, registrars, registrarName, open, accepted: acceptedRolls(situation), signed, isPublished }
 }
 
 /** Whether the clerk must confirm that no more files will come. */
@@ -142,18 +143,27 @@ function isSignable({ standing, at, closesAt, rolls }: Counted, now: number): bo
   return standing !== 'differing' && standing !== 'few' && rolls.length > 0 && isFinal
 }
 
+/** Names the registrars whose current files are missing. */
+function awaitedHtml(
+  texts: Visit['texts'],
+  { situation }: ElectionVisit,
+  { awaited = [] }: Counted,
+): Html | undefined {
+  const names = awaited.map((key) => situation.nameOf(fromHex(key)!))
+  return names.length === 0 ? undefined : html`<p>${texts.enrolment.awaited(namesText(texts, names))}</p>`
+}
+
 function signing(
   { texts, now }: Visit,
   election: ElectionVisit,
   counted: Counted,
-  { isUnknown }: Overlap,
+  { isUnknown, twice }: Overlap,
   mistakes: Mistakes,
 ): Html | undefined {
-  const { uuid, custody, situation } = election
-  const { closesAt, at, rolls, enrolled, standing, awaited = [] } = counted
+  const { uuid, custody } = election
+  const { closesAt, at, rolls, enrolled, standing } = counted
   const t = texts.enrolment
-  const names = awaited.map((key) => situation.nameOf(fromHex(key)!))
-  const missing = names.length === 0 ? undefined : html`<p>${t.awaited(namesText(texts, names))}</p>`
+  const missing = awaitedHtml(texts, election, counted)
   if (standing === 'differing' || standing === 'few')
     return html`<div class="panel"><p>${t.few}</p>${missing}</div>`
   if (now < closesAt) return missing
@@ -166,13 +176,15 @@ function signing(
     { value: 'no', text: t.completeNo },
   ]
   const question = { name: 'complete', legend: t.complete, hint: t.completeHint, value: '', options }
+  // A new count can leave these people out.
+  const isLastResort = twice.length > 0 && !isStale(counted, expectedOf(election, election.journal.voters!))
   return form(
     'enrolment',
     html`${custody}<h2>${t.signTitle}</h2><p>${t.signStory(enrolled)}</p>${hidden('election', uuid)}
 ${isUnknown ? html`<p class="panel">${t.groupUnknown}</p>` : undefined}
 ${missing}${isUnknown || isDoubtful(election, counted) ? choices(question, mistakes) : undefined}
 ${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(t.sign, 'sign'))}`,
+${actions(button(t.sign, 'sign'), isLastResort ? button(t.signTwice, 'twice', 'secondary') : undefined)}`,
   )
 }
 
@@ -187,7 +199,8 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const { voters } = journal
   if (voters === undefined || !takesFiles(election)) return { goTo: place }
   const expected = expectedOf(election, voters)
-  if (sent.text('does') !== 'sign') {
+  const allowsTwice = sent.text('does') === 'twice'
+  if (sent.text('does') !== 'sign' && !allowsTwice) {
     const file = await sent.file('evidence')
     if (file === undefined) return screenOf(visit, election, { evidence: texts.enrolment.noFile })
     await work.begin(place, (person) => bringEvidence(folder, file.bytes, expected, quiet(person)))
@@ -205,14 +218,10 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   await work.begin(
     place,
     async (person) => {
-      // An earlier release took the dates from the last file, and did not count the desks.
-      // A reserve can need a roll after the files were chosen for the accepted ones.
-      const isStale = seen.standing === undefined || seen.followsAccepted === true
-      const counted = isStale ? await countAgain(folder, expected, quiet(person)) : seen
+      const counted = isStale(seen, expected) ? await countAgain(folder, expected, quiet(person)) : seen
       if (!isSignable(counted, now) || counted.enrolled !== seen.enrolled) return
       if (isDoubtful(election, counted) && !isComplete) return
-      await signAll(visit, election, counted, isComplete, person)
-      await keepRoll(folder, counted)
+      await signAll(visit, election, counted, { isComplete, allowsTwice }, person)
       await confirmCount(folder)
       // With the election, the desk forgets what it has read of the exchanges.
       visit.town!.forget(uuid)
@@ -222,70 +231,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   return { goTo: place }
 }
 
-/**
- * Signs each roll that shares no person with a roll of another group. A new signature can withdraw the one that was
- * in the way of another roll, so it goes round again.
- */
-async function signAll(
-  visit: Visit,
-  election: ElectionVisit,
-  counted: Counted,
-  isComplete: boolean,
-  person: Desk,
-): Promise<void> {
-  const readAgain = async ({ draft }: ElectionRecord): Promise<ElectionRecord> =>
-    withNetwork(
-      visit.town!.options,
-      person,
-      async ({ client }) => orFail(await client.election(draft.uuid)).record,
-    )
-  const left = new Set(counted.rolls)
-  let before: number
-  do {
-    before = left.size
-    for (const roll of left) {
-      const others = await Promise.all(otherGroups(election, roll).map(readAgain))
-      const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
-      if (twice.length > 0 || (isUnknown && !isComplete)) continue
-      await keepFirstRegister(election.folder, counted, roll)
-      await signOnce(visit, roll.election, rollPath(election.folder, counted, roll), person)
-      left.delete(roll)
-    }
-  } while (left.size < before)
-}
-
 /** The page shows what the files say, so warnings would repeat it. */
 function quiet(person: Desk): Desk {
   return { ...person, warn: () => {} }
-}
-
-/**
- * Signs a list that another registrar has published; publishes it if nobody has. A list that is accepted stays as it is. An exchange that was abandoned needs
- * none, because its reserve has one.
- */
-export async function signOnce(
-  { folder, town }: Visit,
-  uuid: string,
-  file: string,
-  person: Desk,
-): Promise<void> {
-  const { hash } = await readRoll(file)
-  const { record } = await withNetwork(town!.options, person, async ({ client }) =>
-    orFail(await client.election(uuid)),
-  )
-  if (record.roll !== undefined && toHex(record.roll.hash) !== toHex(hash))
-    person.warn(
-      `NOT COMPARED: the list that was accepted for ${uuid} is not the one of this desk, ` +
-        'so a person could be on it and on another list. ' +
-        'Ask for the registers of all lists, and compare them at once with psephos roll check.',
-    )
-  if (record.roll !== undefined || record.phase === 'abandoned') return
-  const isThere = record.rolls.some((one) => toHex(one.hash) === toHex(hash) && one.received === one.chunks)
-  const key = keyPath(folder, 'registrar')
-  const options = { ...town!.options, key, timeout: FINALITY_TIMEOUT_S, withoutAbandoned: true }
-  try {
-    await (isThere ? signRollFile : publishRollFile)(uuid, file, options, person)
-  } finally {
-    town!.forget(uuid)
-  }
 }

@@ -1,7 +1,6 @@
 /** The voters as this desk knows them: the register says who has which public credential, and the list of voters tells people of one name apart. */
 import { join } from 'node:path'
-import { fromHex, toHex } from '../../base/index.ts'
-import { exists } from '../../node/home/home.ts'
+import { toHex } from '../../base/index.ts'
 import { readInput } from '../../office/files.ts'
 import { lastRead } from '../../office/last-read.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
@@ -9,9 +8,8 @@ import { registersIn } from '../../office/voters/forget.ts'
 import { type Registered, readRegister } from '../../office/voters/register.ts'
 import { readVoterList, type Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import { countedIn, matchingRolls, registerPath } from '../enrolment/counted.ts'
-import { acceptedRolls } from '../tasks/enrolment.ts'
-import { keptPath, keptRegister } from '../voters/kept-register.ts'
+import { acceptedRegisters } from '../enrolment/registers.ts'
+import { keptRegister } from '../voters/kept-register.ts'
 import type { RegisteredVoter } from './search.ts'
 
 /** Cells that tell two people apart. */
@@ -55,25 +53,14 @@ export async function paperPeopleOf(
   election: ElectionVisit,
 ): Promise<readonly RegisteredVoter[] | undefined> {
   const own = await peopleIn(election, (await registerOf(election)) ?? (await keptRegister(election)))
-  const counted = own === undefined ? await countedIn(election.folder) : undefined
-  if (counted?.isExchange !== true) return own
-  const accepted = acceptedRolls(election.situation)
-  const registers = await Promise.all(
-    (await matchingRolls(election.folder, counted, accepted)).map(async (roll) => {
-      const kept = keptPath(election.folder, fromHex(accepted.get(roll.election)!)!)
-      return { ...roll, path: (await exists(kept)) ? kept : registerPath(election.folder, counted, roll) }
-    }),
-  )
-  const found = await Promise.all(registers.map(({ path }) => exists(path)))
+  if (own !== undefined || (election.situation.exchanges ?? []).length === 0) return own
   const all = await Promise.all(
-    registers
-      .filter((_, i) => found[i])
-      .map(async ({ election: exchange, path }) =>
-        (await readRegister(exchange, path)).map((person) => ({
-          ...registeredVoter(person),
-          isTicket: true,
-        })),
-      ),
+    [...(await acceptedRegisters(election))].map(async ([exchange, path]) =>
+      (await readRegister(exchange, path)).map((person) => ({
+        ...registeredVoter(person),
+        isTicket: true,
+      })),
+    ),
   )
   return all.length === 0 ? undefined : all.flat()
 }

@@ -92,8 +92,9 @@ export const ENROLMENT: Texts['enrolment'] = {
   twice: (names) =>
     'Diese Personen stehen auch im angenommenen oder von Ihnen unterschriebenen Verzeichnis einer anderen ' +
     `Gruppe: ${names}. ` +
-    'Das Programm unterschreibt nichts, was ihnen eine zweite Stimme geben könnte. Vergleichen Sie Ihre ' +
+    'Diese Personen könnten eine zweite Stimme erhalten. Vergleichen Sie Ihre ' +
     'Dateien mit den anderen Registerstellen.',
+  signTwice: 'Unterschreiben, auch wenn diese Personen eine zweite Stimme erhalten',
   groupUnknown:
     'Das Programm weiß nicht, wer im Verzeichnis einer anderen Gruppe steht. Eine Person könnte in beiden ' +
     'stehen. ' +

@@ -88,7 +88,8 @@ export const ENROLMENT = {
     'Send both files to the other registrars.',
   twice: (names: string): string =>
     `These people are also on the list of another group, which is accepted or has your signature: ${names}. ` +
-    'This desk signs no list that could give them a second vote. Compare your files with the other registrars.',
+    'They could get a second vote. Compare your files with the other registrars.',
+  signTwice: 'Sign even if these people get a second vote',
   groupUnknown:
     ('This desk does not know who is on the list of another group. A person could be on both lists. ' +
       'Before you sign, compare your files with a registrar who signed that list.') as string,

@@ -90,8 +90,9 @@ export const ENROLMENT: Texts['enrolment'] = {
     'Envíe ambos archivos a los demás responsables.',
   twice: (names) =>
     `Estas personas también están en la lista de otro grupo, aceptada o firmada por usted: ${names}. ` +
-    'El programa no firma ninguna lista que pueda darles un segundo voto. Compare sus archivos con los demás ' +
+    'Podrían obtener un segundo voto. Compare sus archivos con los demás ' +
     'responsables.',
+  signTwice: 'Firmar aunque estas personas obtengan un segundo voto',
   groupUnknown:
     'El programa no sabe quién está en la lista de otro grupo. Una persona podría estar en ambas. ' +
     'Antes de firmar, compare sus archivos con un responsable que la haya firmado.',

@@ -91,8 +91,9 @@ export const ENROLMENT: Texts['enrolment'] = {
     'Envoyez les deux fichiers aux autres responsables.',
   twice: (names) =>
     `Ces personnes figurent aussi sur la liste d’un autre groupe, acceptée ou signée par vous : ${names}. ` +
-    'Le programme ne signe aucune liste qui pourrait leur donner une seconde voix. Comparez vos fichiers avec ' +
+    'Elles pourraient obtenir une seconde voix. Comparez vos fichiers avec ' +
     'les autres responsables.',
+  signTwice: 'Signer même si ces personnes obtiennent une seconde voix',
   groupUnknown:
     'Le programme ne sait pas qui figure sur la liste d’un autre groupe. Une personne pourrait figurer sur les' +
     ' deux. ' +

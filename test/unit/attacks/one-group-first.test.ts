@@ -87,7 +87,7 @@ function merge(files: readonly Buffer[], list: string) {
 
 interface Clerk extends ReturnType<typeof desksOf> {
   bring(...files: readonly Buffer[]): Promise<string>
-  sign(): Promise<unknown>
+  sign(answers?: Readonly<Record<string, string>>): Promise<unknown>
   /** The other registrars sign the roll of this weight that follows from these files. */
   accept(weight: number, files: readonly Buffer[]): Promise<void>
   /** Registrar 3 signs the clerk's roll of this weight, if there is one. Returns the number of accepted voters. */
@@ -126,7 +126,8 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
             text = (await browser.send('enrolment', { election, does: 'bring', evidence })).text
           return text
         },
-        sign: () => browser.send('enrolment', { election, does: 'sign', passphrase: PASSPHRASE }),
+        sign: (answers) =>
+          browser.send('enrolment', { election, does: 'sign', passphrase: PASSPHRASE, ...answers }),
         accept: async (weight, files) => {
           const uuid = idOf(weight)
           const roll = (await merge(files, list)).rolls.get(uuid)!
@@ -145,7 +146,10 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
           return record(uuid).roll?.voters
         },
         paperPeople: async () => {
-          const exchanges = drafts.map(({ uuid }) => ({ record: record(uuid) }))
+          const exchanges = drafts.map(({ uuid }) => ({
+            record: record(uuid),
+            ceremony: electionCeremony(chain.state, uuid),
+          }))
           const situation = { election: { record: record(election) }, exchanges, files: {} }
           const path = { value: join(folder, 'elections', election) }
           const own: unknown = Object.create(ElectionFolder.prototype, { path })
@@ -208,16 +212,33 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.deepEqual(await paperPeople(), ['Cy'])
     }))
 
-  it('gives no names for a group that was accepted from other files, and the desk says so', () =>
+  it('has its names although each group was accepted from other files', () =>
     withClerk(async ({ entry, file, accept, bring, paperPeople }) => {
       const both = [await entry('ada'), await entry('cy')]
       const honest = [file(1, both), file(2, both)]
       const [withBen, withHal] = [file(3, [await entry('ben')]), file(3, [await entry('hal')])]
       await accept(1, [...honest, withBen])
       await accept(5, [...honest, withHal])
-      assert.match(await bring(...honest, withBen, withHal), /accepted a list that does not follow/)
-      // The order of the fingerprints decides which of the two groups has its register.
-      assert.match(String(await paperPeople()), /^(Ada,Ben|Cy,Hal)$/)
+      assert.match(await bring(...honest, withBen), /accepted a list that does not follow/)
+      assert.deepEqual(await paperPeople(), ['Ada', 'Ben'])
+      await bring(withHal)
+      assert.deepEqual(await paperPeople(), ['Ada', 'Ben', 'Cy', 'Hal'])
+    }))
+
+  it("never keeps a helper's name beside a key, in whatever order the files come", () =>
+    withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
+      const open = keys()
+      const [ada, cy, hal] = [
+        await entry('ada'),
+        await entry('cy', 900, 'a', open),
+        await entry('hal', 600, 'c', open),
+      ]
+      const [lacking, whole, cheating] = [file(1, [ada]), file(2, [ada, cy]), file(3, [ada, hal])]
+      for (const weight of [1, 5]) await accept(weight, [lacking, whole, cheating])
+      await bring(file(1, [ada], CLOSES_AT - 1_000_000), cheating)
+      assert.equal(await paperPeople(), undefined)
+      await bring(lacking, whole)
+      assert.deepEqual(await paperPeople(), ['Ada', 'Cy'])
     }))
 })
 
@@ -238,7 +259,47 @@ describe('a person whom a later file moves to another group', () => {
       const page = await clerk.bring(later)
       await clerk.sign()
       assert.equal(clerk.coSign(1), 1)
-      assert.match(page, /also on the list of another group[^<]*mal/)
+      assert.match(page, /on the accepted roll of another group[^<]*mal/)
+    }, LONG_LIST))
+
+  it('is left out alike by a clerk who did not sign the first roll', () =>
+    withClerk(async (clerk) => {
+      const { honest, undated, later } = await filesOf(clerk, 0)
+      await clerk.bring(...honest, later)
+      await clerk.accept(0, [...honest, undated])
+      await clerk.bring(undated)
+      await clerk.sign()
+      assert.equal(clerk.coSign(1), 1)
+      assert.deepEqual(await clerk.paperPeople(), ['ada', 'ben', 'mal'])
+    }, LONG_LIST))
+
+  it('is not left out for a key that the person has replaced since an early file', () =>
+    withClerk(async ({ keysIn, entry, file, accept, bring, sign, coSign }) => {
+      const [old, renewed] = [
+        await entry('ada', 2000, 'a', keysIn(0)),
+        await entry('ada', 900, 'a', keysIn(1)),
+      ]
+      const [early, cheating] = [file(1, [old], CLOSES_AT - 1_000_000), file(3, [old])]
+      await accept(0, [early, cheating])
+      await bring(early, file(1, [renewed]), file(2, [renewed]), cheating)
+      await sign({ complete: 'yes' })
+      assert.equal(coSign(1), 1)
+    }, LONG_LIST))
+
+  it('is named, and signed onto a second roll only if the clerk insists', () =>
+    withClerk(async ({ keysIn, entry, file, bring, sign, coSign }) => {
+      const [first, second] = [
+        await entry('mal', 900, 'c', keysIn(0)),
+        await entry('mal', 600, 'c', keysIn(1)),
+      ]
+      await bring(file(1, [first]), file(2, [second]), file(3, [first], CLOSES_AT))
+      await sign({ complete: 'yes' })
+      assert.equal(coSign(0), 1)
+      assert.match(await bring(file(3, [second])), /also on the list of another group[^<]*mal.*second vote</s)
+      await sign()
+      assert.equal(coSign(1), undefined)
+      await sign({ does: 'twice' })
+      assert.equal(coSign(1), 1)
     }, LONG_LIST))
 
   it('is signed onto the new roll when the clerk can still withdraw the old one', () =>

@@ -112,7 +112,10 @@ function withClerk(access: 'log-in' | 'hidden', use: (clerk: Clerk) => Promise<v
         },
         accepted: () => record(uuid).roll?.voters,
         paperPeople: async () => {
-          const exchanges = drafts.map((draft) => ({ record: record(draft.uuid) }))
+          const exchanges = drafts.map(({ uuid }) => ({
+            record: record(uuid),
+            ceremony: electionCeremony(chain.state, uuid),
+          }))
           const situation = { election: { record: record(election) }, exchanges, files: {} }
           const own: unknown = Object.create(ElectionFolder.prototype, { path: { value: path } })
           const visit = { uuid: election, folder: own, situation } as unknown as ElectionVisit

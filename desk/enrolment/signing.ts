@@ -1,0 +1,85 @@
+/** Signs the rolls that follow from the evidence of enrolment desks. */
+import { toHex } from '../../base/index.ts'
+import type { ElectionRecord } from '../../ledger/index.ts'
+import type { Desk } from '../../office/desk.ts'
+import { orFail } from '../../office/error.ts'
+import { withNetwork } from '../../office/network.ts'
+import { publishRollFile, readRoll, signRollFile } from '../../office/voters/roll.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { keyPath } from '../keys/offices.ts'
+import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import type { Visit } from '../page.ts'
+import { type Counted, rollPath } from './counted.ts'
+import { otherGroups, overlapOf } from './other-groups.ts'
+import { isKept, keepRegister } from './registers.ts'
+
+/** What the clerk has said. */
+interface Answers {
+  /** No more files will come. */
+  readonly isComplete: boolean
+  /** The people whom the page names may be on the rolls of two groups. */
+  readonly allowsTwice: boolean
+}
+
+/**
+ * Signs each roll that shares no person with a roll of another group. A new signature can withdraw the one that was
+ * in the way of another roll, so it goes round again.
+ */
+export async function signAll(
+  visit: Visit,
+  election: ElectionVisit,
+  counted: Counted,
+  { isComplete, allowsTwice }: Answers,
+  person: Desk,
+): Promise<void> {
+  const readAgain = async ({ draft }: ElectionRecord): Promise<ElectionRecord> =>
+    withNetwork(
+      visit.town!.options,
+      person,
+      async ({ client }) => orFail(await client.election(draft.uuid)).record,
+    )
+  const left = new Set(counted.rolls)
+  let before: number
+  do {
+    before = left.size
+    for (const roll of left) {
+      const others = await Promise.all(otherGroups(election, roll).map(readAgain))
+      const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
+      if ((twice.length > 0 && !allowsTwice) || (isUnknown && !isComplete)) continue
+      if (!(await isKept(election.folder, counted, roll))) await keepRegister(election.folder, counted, roll)
+      await signOnce(visit, roll.election, rollPath(election.folder, counted, roll), person)
+      left.delete(roll)
+    }
+  } while (left.size < before)
+}
+
+/**
+ * Signs a list that another registrar has published; publishes it if nobody has. A list that is accepted stays as it is. An exchange that was abandoned needs
+ * none, because its reserve has one.
+ */
+export async function signOnce(
+  { folder, town }: Visit,
+  uuid: string,
+  file: string,
+  person: Desk,
+): Promise<void> {
+  const { hash } = await readRoll(file)
+  const { record } = await withNetwork(town!.options, person, async ({ client }) =>
+    orFail(await client.election(uuid)),
+  )
+  if (record.roll !== undefined && toHex(record.roll.hash) !== toHex(hash))
+    person.warn(
+      `NOT COMPARED: the list that was accepted for ${uuid} is not the one of this desk, ` +
+        'so a person could be on it and on another list. ' +
+        'Ask for the registers of all lists, and compare them at once with psephos roll check.',
+    )
+  if (record.roll !== undefined || record.phase === 'abandoned') return
+  const isThere = record.rolls.some((one) => toHex(one.hash) === toHex(hash) && one.received === one.chunks)
+  const key = keyPath(folder, 'registrar')
+  const options = { ...town!.options, key, timeout: FINALITY_TIMEOUT_S, withoutAbandoned: true }
+  try {
+    await (isThere ? signRollFile : publishRollFile)(uuid, file, options, person)
+  } finally {
+    town!.forget(uuid)
+  }
+}

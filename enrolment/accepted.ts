@@ -1,0 +1,123 @@
+/**
+ * Finds the people on rolls that the network has accepted, because the network holds no names. It looks for choices of
+ * files that give these rolls. Such a choice never decides a roll that is still to sign, because a cheating registrar
+ * picks the roll that is accepted first. It only keeps the people of an accepted group out of the other groups.
+ */
+import { fromHex } from '../base/index.ts'
+import type { Count } from './counts.ts'
+import type { Enrollee, Merged, MergedChoices } from './merge.ts'
+import type { Listed } from './people.ts'
+import type { Found } from './standing.ts'
+import { exchangesOf } from './terms.ts'
+
+/** The people on an accepted roll. */
+interface Named {
+  /** One entry for each key of the roll. */
+  readonly entries: readonly Found[]
+  /** All people whom a signer can have seen on it. */
+  readonly claimants: ReadonlySet<Listed>
+}
+
+const OTHER_GROUP =
+  'they are on the accepted roll of another group, so their entries for this one do not count'
+
+/**
+ * Replaces each merged roll by the accepted one, if the files give that. `accepted` has the hashes of the accepted
+ * rolls by the ids (UUID) of their elections, and `hashOf` computes such a hash.
+ */
+export function withAcceptedRolls(
+  { merged, counts }: MergedChoices,
+  accepted: ReadonlyMap<string, string>,
+  hashOf: (roll: readonly Enrollee[]) => string,
+): Merged {
+  if (accepted.size === 0) return merged
+  const { terms, desks } = merged
+  const exchanges = exchangesOf(terms)
+  const all = [...counts()]
+  const own = all[0]!.entries
+  const rolls = new Map(merged.rolls)
+  const named = new Map<string, Named>()
+  /** Leaves out the people of accepted groups, as the signers of a later group did. */
+  const withoutOtherGroups = (election: string, entries: readonly Found[]): readonly Found[] => {
+    const group = exchanges.get(election)?.group
+    const others = [...named].filter(([uuid]) => exchanges.get(uuid)?.group !== group)
+    return entries.filter(({ person }) => !others.some(([, { claimants }]) => claimants.has(person)))
+  }
+  const find = (election: string, hash: string): Named | undefined => {
+    const matching = all.flatMap((count) => {
+      const whole = count.entries.filter((entry) => keyIn(election, entry) !== undefined)
+      const lists = [whole, withoutOtherGroups(election, whole)]
+      const entries = lists.find((list) => hashOf(rollOf(election, list)) === hash)
+      return entries === undefined ? [] : [{ ...count, entries }]
+    })
+    return namedRoll(election, own, desks.length, matching)
+  }
+  // The names of one group can be needed to find those of another one.
+  for (let before = -1; named.size > before; ) {
+    before = named.size
+    for (const [election, hash] of accepted) {
+      const found = named.get(election) ?? find(election, hash)
+      if (found !== undefined) named.set(election, found)
+    }
+  }
+  const leftOut = new Set<Listed>()
+  for (const [election, whole] of merged.rolls) {
+    const entries = named.get(election)?.entries ?? withoutOtherGroups(election, own)
+    const roll = rollOf(election, entries)
+    const on = new Set(roll.map(({ person }) => person))
+    if (!accepted.has(election)) for (const { person } of whole) if (!on.has(person)) leftOut.add(person)
+    rolls.set(election, roll)
+  }
+  const people = [...leftOut].sort((a, b) => a.place - b.place).map(({ name }) => name)
+  const fault = { code: 'other-group', detail: OTHER_GROUP, people } as const
+  return { ...merged, rolls, faults: people.length === 0 ? merged.faults : [...merged.faults, fault] }
+}
+
+/**
+ * Names the keys of an accepted roll; undefined if no count gives it. `own` has the entries of the counting files of
+ * `desks` desks, and `matching` the entries of each count that gives the roll.
+ *
+ * Two counts can give one roll with different names, if two people have logged in with one nonce. As in `standing.ts`,
+ * the earlier log-in wins.
+ */
+function namedRoll(
+  election: string,
+  own: readonly Found[],
+  desks: number,
+  matching: readonly Count[],
+): Named | undefined {
+  const keyOf = (entry: Found): string | undefined => keyIn(election, entry)
+  const ownEntries = new Map(own.map((entry) => [entry.person, entry]))
+  // An honest desk's early file can have a key that the voter has replaced since.
+  const isReplaced = (entry: Found): boolean => {
+    const current = ownEntries.get(entry.person)
+    return current !== undefined && current.nonce !== entry.nonce && 2 * current.files.size > desks
+  }
+  const [first, ...others] = matching.filter(
+    ({ entries, hasEarlyFile }) => !hasEarlyFile || !entries.some(isReplaced),
+  )
+  if (first === undefined) return undefined
+  const owners = new Map(first.entries.map((entry) => [keyOf(entry), entry]))
+  const claimants = new Set(first.entries.map(({ person }) => person))
+  for (const entry of [...own, ...others.flatMap(({ entries }) => entries)]) {
+    const owner = owners.get(keyOf(entry))
+    if (owner === undefined || claimants.has(entry.person)) continue
+    claimants.add(entry.person)
+    const order = entry.issuedAt - owner.issuedAt || entry.person.place - owner.person.place
+    const hasOtherKey = (ownEntries.get(entry.person) ?? entry).nonce !== entry.nonce
+    if (order < 0 && !hasOtherKey) owners.set(keyOf(entry), entry)
+  }
+  return { entries: [...owners.values()], claimants }
+}
+
+/** Returns the key that an entry puts on the roll of an election or exchange. */
+function keyIn(election: string, { tickets }: Found): string | undefined {
+  return tickets.find((ticket) => ticket.election === election)?.credential
+}
+
+function rollOf(election: string, entries: readonly Found[]): readonly Enrollee[] {
+  return entries.flatMap((entry) => {
+    const key = keyIn(election, entry)
+    return key === undefined ? [] : [{ person: entry.person, credential: fromHex(key, 32)! }]
+  })
+}

@@ -19,10 +19,11 @@ export class QuotedLines {
   addCell(cell: string, from: number, hasTextAfterMark: boolean): number {
     if (!/[\r\n]/.test(cell)) return 0
     const lines = cell.split(/\r\n?|\n/)
+    // A line of a postal address can be as wide as a row, but has no e-mail address.
+    const widthOf = (line: string): number =>
+      this.#separator !== undefined && line.includes('@') ? line.split(this.#separator).length : 1
     const whole = lines.slice(1, -1).filter((line) => line.trim() !== '')
-    const widths = hasTextAfterMark
-      ? [Number.POSITIVE_INFINITY]
-      : whole.map((line) => (this.#separator === undefined ? 1 : line.split(this.#separator).length))
+    const widths = hasTextAfterMark ? [Number.POSITIVE_INFINITY] : whole.map(widthOf)
     for (const width of widths)
       if (!this.#cells.has(width)) this.#cells.set(width, { from, to: from + lines.length - 1 })
     return lines.length - 1

@@ -4,7 +4,6 @@ import { type ColumnKind, headingKey, isHeading, kindOf } from '../reading/headi
 import type { List } from '../reading/read.ts'
 import type { Row, Sheet } from '../reading/table.ts'
 import { unclear } from '../reading/unclear.ts'
-import { filledIn } from './doubtful-rows.ts'
 import { readVotes } from './votes.ts'
 
 /** Columns that a person names: by heading, by number from 1, or by letter. */
@@ -211,4 +210,8 @@ function columnsWithout(rows: readonly Row[], options: ColumnOptions): Result<Co
     'nameColumn',
     `${place}: the list has ${width} columns and no heading; name the columns in its first line, or choose the names with --name-column`,
   )
+}
+
+function filledIn({ cells }: Row): number {
+  return cells.filter((cell) => cell !== '').length
 }

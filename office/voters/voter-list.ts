@@ -4,11 +4,11 @@
  */
 import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../ledger/index.ts'
+import { isHeading } from '../reading/headings.ts'
 import { type ListRefusal, type ReadOptions, readList } from '../reading/read.ts'
 import type { Row } from '../reading/table.ts'
 import { unclear } from '../reading/unclear.ts'
 import { type ColumnOptions, type Columns, type Layout, layoutOf } from './columns.ts'
-import { hasAddress, hasNumber, isClearTitle, likenessTo } from './doubtful-rows.ts'
 import { cleanName, faultOfName, nameKey } from './names.ts'
 import { isDated, isTitle, isTotal } from './notes.ts'
 import { readVotes, withoutExponent } from './votes.ts'
@@ -132,7 +132,7 @@ function votersAmong(
     heading !== undefined &&
     [columns.weight, columns.id, columns.email].some((column) => column !== undefined)
   const voters = rows.filter(isVoter)
-  const doubt = doubtOf(rows, voters, top, columns)
+  const doubt = doubtOf(rows, top, columns)
   if (doubt !== undefined) return refuse('voters-invalid', doubt)
   if (voters.length === 0) return refuse('voters-invalid', 'there is no voter in it')
   const [first, second] = voters
@@ -152,42 +152,24 @@ function votersAmong(
 }
 
 function isSum(row: Row, columns: Columns): boolean {
-  return isTotal(nameIn(row.cells, columns) || labelOf(row)) && !hasAddress(row)
+  return isTotal(nameIn(row.cells, columns) || labelOf(row)) && !row.cells.some((cell) => cell.includes('@'))
 }
 
-/** Names a row that would be left out although it can be a voter. `top` is the index of the heading, or -1. */
-function doubtOf(
-  rows: readonly Row[],
-  voters: readonly Row[],
-  top: number,
-  columns: Columns,
-): string | undefined {
-  const isLikeVoter = likenessTo(voters)
-  const above = rows.slice(0, Math.max(top, 0)).find((row) => !isClearTitle(row, rows) && isLikeVoter(row))
-  if (above !== undefined)
-    return (
-      `line ${above.number}: "${labelOf(above)}" can be a voter, but line ${rows[top]!.number} looks like ` +
-      'the heading; delete the line that is no voter, or move the heading to the first line'
-    )
-  let [count, votes, countBefore, votesBefore] = [0n, 0n, 0n, 0n]
-  for (const row of rows.slice(top + 1)) {
-    if (row === voters[Number(count)]) {
-      const own = readVotes(columns.weight === undefined ? '1' : (row.cells[columns.weight] ?? ''))
-      // The caller names this fault.
-      if (!own.ok) return undefined
-      count++
-      votes += own.value
-    } else if (isSum(row, columns)) {
-      if (isLikeVoter(row) && !hasNumber(row, [count, votes, count - countBefore, votes - votesBefore]))
-        return (
-          `line ${row.number}: "${labelOf(row)}" can be a voter, because it has no sum of the lines above it; ` +
-          "delete the line, or add the voter's full name or e-mail address"
-        )
-      countBefore = count
-      votesBefore = votes
-    }
-  }
-  return undefined
+/** Names a voter above the heading, because a voter's name can look like one. `top` is its index, or -1. */
+function doubtOf(rows: readonly Row[], top: number, { email }: Columns): string | undefined {
+  const titles = rows.slice(0, Math.max(top, 0))
+  // A title can have one address, such as that of the office.
+  const addressed = titles.filter(({ cells }) => email !== undefined && /^\S+@\S+$/.test(cells[email] ?? ''))
+  const isNarrow = ({ cells }: Row): boolean => cells.length === 1
+  const below = rows.slice(top + 1)
+  const isOneColumn = 2 * below.filter(isNarrow).length >= below.length
+  const isListOfNames = titles.length > 1 && isHeading(titles[0]!.cells) && isOneColumn
+  const above = isListOfNames && !isNarrow(rows[top]!) ? titles[1] : addressed[1] && addressed[0]
+  if (above === undefined) return undefined
+  return (
+    `line ${above.number}: "${labelOf(above)}" can be a voter, but line ${rows[top]!.number} looks like ` +
+    'the heading; delete the line that is no voter, or move the heading to the first line'
+  )
 }
 
 /** The first text of a row. */

@@ -9,15 +9,19 @@ import { type Identify, identify } from '@libp2p/identify'
 import type { Connection, Libp2p, PeerId, PrivateKey } from '@libp2p/interface'
 import { ping } from '@libp2p/ping'
 import type { Multiaddr } from '@multiformats/multiaddr'
+import { encode } from 'it-length-prefixed'
 import { createLibp2p, type Libp2pOptions, type ServiceFactoryMap } from 'libp2p'
+import { Uint8ArrayList } from 'uint8arraylist'
 import { assert, concat } from '../base/index.ts'
 import { publicKeyOf } from '../crypto/index.ts'
 import type { Validating } from './gossip.ts'
 import * as limits from './limits.ts'
 import { muxer } from './muxer.ts'
 import { networkTag } from './names.ts'
+import { mergePiecesOfClass } from './pieces.ts'
 import { createDoor } from './room.ts'
 import type { PeerName } from './types.ts'
+import { paced } from './wire.ts'
 
 export type Transports = NonNullable<Libp2pOptions['transports']>
 
@@ -50,6 +54,8 @@ const prefixOf = (networkId: Uint8Array): string => `psephos/${networkTag(networ
 export const pingProtocol = (networkId: Uint8Array): string => `/${prefixOf(networkId)}/ping/1.0.0`
 
 export async function createNode(options: NodeOptions): Promise<Node> {
+  mergePiecesOfClass(new Uint8ArrayList())
+  mergePiecesOfClass(encode.single(new Uint8Array()))
   const protocolPrefix = prefixOf(options.networkId)
   const door = createDoor(limits.MAX_PENDING_CONNECTIONS_PER_HOST)
   const isDenied = (peer: PeerId): boolean => options.isDenied(peer.toString())
@@ -74,6 +80,8 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     nodeInfo: { name: 'psephos', version: '1', userAgent: 'psephos' },
     addresses: { listen: [...options.listen] },
     transports: [...options.transports],
+    // The only hook that gets every connection before its first byte is read.
+    connectionProtector: () => ({ protect: async (connection) => paced(connection) }),
     connectionEncrypters: [noise()],
     streamMuxers: [
       muxer({

@@ -2,6 +2,7 @@
 import { yamux } from '@chainsafe/libp2p-yamux'
 import type { StreamMuxerFactory } from '@libp2p/interface'
 import { withEarlyStreams } from './early-streams.ts'
+import { withFrameLimits } from './frame-limits.ts'
 import { withWholeFrames } from './whole-frames.ts'
 import { withFewUpdates } from './windows.ts'
 
@@ -10,7 +11,7 @@ export function muxer(options: Parameters<typeof yamux>[0]): () => StreamMuxerFa
     const factory: StreamMuxerFactory = yamux(options)()
     const create = factory.createStreamMuxer.bind(factory)
     factory.createStreamMuxer = (connection) =>
-      withFewUpdates(withEarlyStreams(create(withWholeFrames(connection))))
+      withFewUpdates(withEarlyStreams(withFrameLimits(withWholeFrames(connection), create)))
     return factory
   }
 }

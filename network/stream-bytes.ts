@@ -5,7 +5,7 @@
  * used because it stays resolved after the first time, so that a second wait would not wait (libp2p 3.5.2).
  */
 import type { Stream, StreamCloseEvent, StreamMessageEvent } from '@libp2p/interface'
-import type { Uint8ArrayList } from 'uint8arraylist'
+import { Uint8ArrayList } from 'uint8arraylist'
 import { orAborted } from './deadline.ts'
 import { READ_AHEAD_BYTES } from './limits.ts'
 
@@ -13,18 +13,17 @@ type Bytes = Uint8Array | Uint8ArrayList
 
 /** Yields bytes, from the call on, until the other side ends the stream. Throws if the connection closes before, even in an orderly way. */
 export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Bytes> {
-  const queue: Bytes[] = []
+  // A list merges small pieces (pieces.ts).
+  const queue = new Uint8ArrayList()
   const state: Arrivals = {
     isEnded: stream.readableEnded || stream.readStatus === 'closed',
     isMeant: stream.remoteWriteStatus === 'closed' && stream.status === 'open',
-    queued: 0,
     isResuming: false,
     wake: () => undefined,
   }
   const onMessage = ({ data }: StreamMessageEvent): void => {
-    queue.push(data)
-    state.queued += data.byteLength
-    if (!state.isResuming) pauseIfFull(stream, state)
+    queue.append(data)
+    if (!state.isResuming) pauseIfFull(stream, queue)
     state.wake()
   }
   const onRemoteEnd = (): void => {
@@ -55,30 +54,29 @@ interface Arrivals {
   /** Whether the other side has closed its end of the stream. */
   isMeant: boolean
   failure?: Error | undefined
-  queued: number
   /** Set while `resume` hands over what a paused stream has held back. */
   isResuming: boolean
   wake: () => void
 }
 
-function pauseIfFull(stream: Stream, { queued }: Arrivals): void {
-  if (queued >= READ_AHEAD_BYTES && stream.readStatus === 'readable') stream.pause()
+function pauseIfFull(stream: Stream, queue: Uint8ArrayList): void {
+  if (queue.byteLength >= READ_AHEAD_BYTES && stream.readStatus === 'readable') stream.pause()
 }
 
 /**
  * Resumes a paused stream. The pause that its bytes may call for comes afterwards: `resume` ends by telling the sender to go on, so a pause within it would
  * not stop the sender, and the stream would be cut for its full buffer.
  */
-function resume(stream: Stream, state: Arrivals): void {
+function resume(stream: Stream, queue: Uint8ArrayList, state: Arrivals): void {
   state.isResuming = true
   stream.resume()
   state.isResuming = false
-  pauseIfFull(stream, state)
+  pauseIfFull(stream, queue)
 }
 
 async function* drain(
   stream: Stream,
-  queue: Bytes[],
+  queue: Uint8ArrayList,
   state: Arrivals,
   signal: AbortSignal,
   release: () => void,
@@ -86,10 +84,10 @@ async function* drain(
   try {
     while (true) {
       // A paused stream may still hold the last bytes before its end, so read these first.
-      if (queue.length === 0 && stream.readStatus === 'paused') resume(stream, state)
-      const next = queue.shift()
+      if (queue.length === 0 && stream.readStatus === 'paused') resume(stream, queue, state)
+      const [next] = queue
       if (next !== undefined) {
-        state.queued -= next.byteLength
+        queue.consume(next.byteLength)
         yield next
       } else if (state.failure !== undefined) {
         throw state.failure

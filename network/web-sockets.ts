@@ -9,6 +9,7 @@ import { webSockets } from '@libp2p/websockets'
 import { assert } from '../base/index.ts'
 import type { Transports } from './libp2p-node.ts'
 import { MAX_WEBSOCKET_FRAME_BYTES, UPGRADE_TIMEOUT_MS } from './limits.ts'
+import { MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from './wire-limits.ts'
 
 type Transport = ReturnType<Transports[number]>
 type Listener = ReturnType<Transport['createListener']>
@@ -17,7 +18,7 @@ type Listener = ReturnType<Transport['createListener']>
 interface Inside {
   readonly server: Server
   readonly wsServer: {
-    readonly options: { maxPayload: number }
+    readonly options: { maxPayload: number; maxFragments: number; maxBufferedChunks: number }
     handleUpgrade: (request: unknown, socket: Duplex, head: Uint8Array, take: Take) => void
   }
 }
@@ -37,6 +38,9 @@ function limited(listener: Listener): Listener {
   const { server, wsServer } = listener as unknown as Inside
   assert(typeof wsServer?.options?.maxPayload === 'number', 'a WebSocket listener has the server of ws')
   wsServer.options.maxPayload = MAX_WEBSOCKET_FRAME_BYTES
+  assert(typeof wsServer.options.maxBufferedChunks === 'number', 'ws limits the pieces of a message')
+  wsServer.options.maxFragments = MAX_WEBSOCKET_FRAGMENTS
+  wsServer.options.maxBufferedChunks = MAX_WEBSOCKET_READS
   const upgrade = wsServer.handleUpgrade.bind(wsServer)
   wsServer.handleUpgrade = (request, socket, head, take) =>
     upgrade(request, socket, head, (webSocket, from) => {

@@ -8,6 +8,8 @@
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
+import { assert } from '../base/index.ts'
+import { NetworkError } from './types.ts'
 
 /** A connection of `@chainsafe/libp2p-noise`. */
 interface Encrypted {
@@ -22,12 +24,22 @@ interface Plain {
 }
 
 const LENGTH_BYTES = 2
+const TAG_BYTES = 16
+
+/** Throws for a frame without content. The library never sends one, and no layer above would count it. */
+function lengthOf(data: Uint8ArrayList): number {
+  // Without both bytes of the length, even an empty frame is incomplete, so the decoder waits.
+  if (data.byteLength < LENGTH_BYTES) return 0
+  const length = data.getUint16(0)
+  if (length <= TAG_BYTES) throw new NetworkError('malformed', 'an encrypted frame is empty')
+  return length
+}
 
 /** Changes a connection that has finished its handshake, and returns it. */
 export function withWholeFrames(connection: MessageStream): MessageStream {
   const { stream, decoder } = connection as unknown as Encrypted
-  // Without both bytes of the length, even an empty frame is incomplete, so the decoder waits.
-  decoder.lengthDecoder = (data) => (data.byteLength < LENGTH_BYTES ? 0 : data.getUint16(0))
+  assert(typeof decoder?.lengthDecoder === 'function', 'noise has a decoder of lengths')
+  decoder.lengthDecoder = lengthOf
   const { socket } = stream
   if (socket === undefined) return connection
   const send = stream.sendData.bind(stream)

@@ -1,0 +1,26 @@
+/** The limits of the layers below our protocols: sockets, noise, yamux and multistream-select. */
+
+/** Maximum pieces at the start of a list that stay as they are. Most messages have fewer, and are not copied. */
+export const UNMERGED_PIECES = 8
+/** Maximum size of a merged piece. It may leave as one WebSocket frame, so it must fit into one. */
+export const MERGED_PIECE_BYTES: number = 64 * 1024
+/** Maximum fragments of one WebSocket message. Browsers and proxies send a few. */
+export const MAX_WEBSOCKET_FRAGMENTS = 256
+/** Maximum reads from the socket for one WebSocket frame. The smallest TCP segments need 500. */
+export const MAX_WEBSOCKET_READS = 4096
+/** Maximum work of a connection before it waits for its turn. A piece or a frame counts 1 in each layer. */
+export const TURN_WORK = 1024
+/** The work of a stream that the peer opens. */
+export const STREAM_WORK = 16
+/** Maximum waiting connections that go on in one turn of the event loop. */
+export const CONNECTIONS_PER_TURN = 4
+/** Maximum messages that we send to set up a connection. An honest peer needs 7. */
+export const MAX_CONNECTION_REPLIES = 16
+/** Maximum messages that we send to agree on the protocol of a stream. An honest peer needs 2 to 5. */
+export const MAX_STREAM_REPLIES = 8
+/** Maximum bytes on a ping stream. A ping has 32, after about 100 that name the protocol. */
+export const MAX_PING_STREAM_BYTES = 1024
+/** Maximum frames that queue up behind an unsent one. Streams wait for a full connection, but replies do not. */
+export const MAX_UNSENT_FRAMES = 16_384
+/** Maximum unsent bytes of a connection: the full windows of 32 streams. */
+export const MAX_UNSENT_BYTES: number = 64 * 1024 * 1024

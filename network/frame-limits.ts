@@ -1,5 +1,5 @@
 /**
- * Limits what the yamux frames of a peer can cost. The library collects a frame of up to 4 GiB before it checks the
+ * Limits the cost of a peer's yamux frames. The library collects a frame of up to 4 GiB before it checks the
  * window, handles all frames without a break, and queues replies for a peer that does not read them.
  * The frames are specified in https://github.com/hashicorp/yamux/blob/master/spec.md.
  */

@@ -9,6 +9,7 @@ import { assert, RecentMap } from '../base/index.ts'
 import { fieldsOf } from './gossip-fields.ts'
 import * as limits from './limits.ts'
 import { type IsKept, NetworkError, type PeerName } from './types.ts'
+import { MAX_GOSSIP_UNREAD_PIECES } from './wire-limits.ts'
 
 type Frames = AsyncIterable<{ subarray(): Uint8Array }>
 
@@ -53,21 +54,29 @@ export function meterFrames(
       if (isFault) onBroken(from, reason)
     }
     let unread = 0
+    let isWaiting = false
+    /** The pieces that arrived during waits, since the reader last caught up. Each is an object in a queue. */
+    let pieces = 0
+    const isFull = (): boolean => unread > limits.MAX_GOSSIP_UNREAD_BYTES || pieces > MAX_GOSSIP_UNREAD_PIECES
     // The library queues all that arrives, however slowly it is read.
     stream.addEventListener('message', ({ data }) => {
       unread += data.byteLength
-      if (unread > limits.MAX_GOSSIP_UNREAD_BYTES) cut('too much unread gossip', false)
+      if (isWaiting) pieces += 1
+      if (isFull()) cut('too much unread gossip', false)
     })
     for await (const frame of frames) {
-      if (unread > limits.MAX_GOSSIP_UNREAD_BYTES) return
+      if (isFull()) return
       const bytes = frame.subarray()
       unread -= prefixBytes(bytes.length) + bytes.length
+      if (unread === 0) pieces = 0
       const fields = fieldsOf(bytes)
       if (fields === undefined) return cut('a gossip frame is malformed or over its limits', true)
       const isWithin = spend(account, limits.GOSSIP_FRAME_WORK + fields, now())
       if (!isWithin && !isKept(from)) return cut('too many gossip frames', true)
       if (account.sinceTurn >= limits.GOSSIP_TURN_WORK) {
+        isWaiting = true
         await turnOf(from)
+        isWaiting = false
         account.sinceTurn = 0
       }
       yield bytes

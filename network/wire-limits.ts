@@ -24,3 +24,5 @@ export const MAX_PING_STREAM_BYTES = 1024
 export const MAX_UNSENT_FRAMES = 16_384
 /** Maximum unsent bytes of a connection: the full windows of 32 streams. */
 export const MAX_UNSENT_BYTES: number = 64 * 1024 * 1024
+/** Maximum pieces of a gossip stream that wait to be read. Above this, it is cut without a penalty. */
+export const MAX_GOSSIP_UNREAD_PIECES = 100_000

@@ -46,7 +46,7 @@ function aReader(isKept: boolean, msPerFrame = 0) {
     pubsub.createInboundStream({}, stream as never)
     return done
   }
-  return { seen, read }
+  return { seen, read, stream }
 }
 
 describe('cheap gossip frames', () => {
@@ -75,6 +75,16 @@ describe('cheap gossip frames', () => {
     const { seen, read } = aReader(true)
     await read(100, EMPTY, limits.MAX_GOSSIP_FRAME_BYTES)
     assert.deepEqual(seen, { frames: 2, aborted: 1, penalised: 0 })
+  })
+
+  it('pieces of one byte cannot fill the memory while the reader waits for its turn', async () => {
+    const { seen, read, stream } = aReader(true)
+    setImmediate(() => {
+      for (let i = 0; i <= 100_000; i++)
+        stream.dispatchEvent(Object.assign(new Event('message'), { data: { byteLength: 1 } }))
+    })
+    await read(2000, EMPTY)
+    assert.deepEqual(seen, { frames: 1000, aborted: 1, penalised: 0 })
   })
 
   it('the fullest frame that gossipsub sends passes', () => {

@@ -1,7 +1,7 @@
 /**
  * Keeps the lists of received bytes short, however the sender cuts them.
  *
- * Every layer of libp2p collects bytes in a `Uint8ArrayList`, with one array for each piece. A piece of one byte
+ * Every layer of libp2p collects bytes in a `Uint8ArrayList`, with one array a piece. A piece of one byte
  * costs a hundred bytes of memory, and removing n pieces takes n * n steps. Most of these lists are hidden in
  * closures, so this file changes their class. A list keeps its bytes, and a short list also keeps its pieces.
  */

@@ -1,6 +1,6 @@
 /** The limits of the layers below our protocols: sockets, noise, yamux and multistream-select. */
 
-/** Maximum pieces at the start of a list that stay as they are. Most messages have fewer, and are not copied. */
+/** Maximum pieces at the start of a list that are not merged. Most messages have fewer. */
 export const UNMERGED_PIECES = 8
 /** Maximum size of a merged piece. It may leave as one WebSocket frame, so it must fit into one. */
 export const MERGED_PIECE_BYTES: number = 64 * 1024
@@ -20,7 +20,7 @@ export const MAX_CONNECTION_REPLIES = 16
 export const MAX_STREAM_REPLIES = 8
 /** Maximum bytes on a ping stream. A ping has 32, after about 100 that name the protocol. */
 export const MAX_PING_STREAM_BYTES = 1024
-/** Maximum frames that queue up behind an unsent one. Streams wait for a full connection, but replies do not. */
+/** Maximum frames behind an unsent one. Streams wait while a connection is full, but replies do not. */
 export const MAX_UNSENT_FRAMES = 16_384
 /** Maximum unsent bytes of a connection: the full windows of 32 streams. */
 export const MAX_UNSENT_BYTES: number = 64 * 1024 * 1024

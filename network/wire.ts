@@ -1,7 +1,7 @@
 /**
- * Shares the thread between connections. Node.js hands over up to 2 MiB of a socket at once, which may be 170,000
- * frames. Here a connection that has caused TURN_WORK stops reading and waits in a line. That only slows its
- * sender down, so an honest peer loses nothing. A browser cannot pause a WebSocket, so its connections never wait.
+ * Shares the thread between connections. Node.js hands over up to 2 MiB of a socket at once, which may be
+ * 170,000 frames. Here a connection that has caused TURN_WORK stops reading and waits in a line, which slows
+ * its sender down. The standard WebSocket of browsers cannot pause, so a dialled WebSocket never waits.
  */
 import type { MessageStream } from '@libp2p/interface'
 import { assert } from '../base/index.ts'
@@ -99,7 +99,7 @@ function nextTurn(): void {
   for (const goOn of turns) goOn()
 }
 
-/** Ends a negotiation that needs too many replies. Multistream-select would answer any number of proposals. */
+/** Ends a negotiation that needs too many replies. Multistream-select would answer all proposals. */
 export function limitReplies(stream: MessageStream, max: number, isAgreed: () => boolean): void {
   const send = stream.send.bind(stream)
   let replies = 0

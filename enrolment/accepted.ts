@@ -5,7 +5,7 @@
  */
 import { fromHex } from '../base/index.ts'
 import type { Count } from './counts.ts'
-import type { Enrollee, Merged, MergedChoices } from './merge.ts'
+import type { Enrollee, Merged, MergedChoices, MergeFault } from './merge.ts'
 import type { Listed } from './people.ts'
 import type { Found } from './standing.ts'
 import { exchangesOf } from './terms.ts'
@@ -18,8 +18,10 @@ interface Named {
   readonly claimants: ReadonlySet<Listed>
 }
 
-const OTHER_GROUP =
-  'they are on the accepted roll of another group, so their entries for this one do not count'
+const DETAILS = {
+  'other-group': 'they are on the accepted roll of another group, so their entries for this one do not count',
+  'ticket-shared': 'some files put their names beside keys of the accepted roll that belong to other people',
+} as const
 
 /**
  * Replaces each merged roll by the accepted one, if the files give that. `accepted` has the hashes of the accepted
@@ -68,9 +70,22 @@ export function withAcceptedRolls(
     if (!accepted.has(election)) for (const { person } of whole) if (!on.has(person)) leftOut.add(person)
     rolls.set(election, roll)
   }
-  const people = [...leftOut].sort((a, b) => a.place - b.place).map(({ name }) => name)
-  const fault = { code: 'other-group', detail: OTHER_GROUP, people } as const
-  return { ...merged, rolls, faults: people.length === 0 ? merged.faults : [...merged.faults, fault] }
+  const faults = [
+    ...merged.faults,
+    ...faultOf('other-group', leftOut),
+    ...faultOf('ticket-shared', new Set([...named.values()].flatMap(withoutKey))),
+  ]
+  return { ...merged, rolls, faults }
+}
+
+function withoutKey({ entries, claimants }: Named): readonly Listed[] {
+  const owners = new Set(entries.map(({ person }) => person))
+  return [...claimants].filter((person) => !owners.has(person))
+}
+
+function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<Listed>): readonly MergeFault[] {
+  const people = [...listed].sort((a, b) => a.place - b.place).map(({ name }) => name)
+  return people.length === 0 ? [] : [{ code, detail: DETAILS[code], people }]
 }
 
 /**
@@ -78,7 +93,7 @@ export function withAcceptedRolls(
  * `desks` desks, and `matching` the entries of each count that gives the roll.
  *
  * Two counts can give one roll with different names, if two people have logged in with one nonce. As in `standing.ts`,
- * the earlier log-in wins.
+ * the earlier log-in wins, unless most desks hold the entry that stands for the key.
  */
 function namedRoll(
   election: string,
@@ -88,10 +103,11 @@ function namedRoll(
 ): Named | undefined {
   const keyOf = (entry: Found): string | undefined => keyIn(election, entry)
   const ownEntries = new Map(own.map((entry) => [entry.person, entry]))
+  const isCommon = ({ files }: Found): boolean => 2 * files.size > desks
   // An honest desk's early file can have a key that the voter has replaced since.
   const isReplaced = (entry: Found): boolean => {
     const current = ownEntries.get(entry.person)
-    return current !== undefined && current.nonce !== entry.nonce && 2 * current.files.size > desks
+    return current !== undefined && current.nonce !== entry.nonce && isCommon(current)
   }
   const [first, ...others] = matching.filter(
     ({ entries, hasEarlyFile }) => !hasEarlyFile || !entries.some(isReplaced),
@@ -107,6 +123,8 @@ function namedRoll(
     const hasOtherKey = (ownEntries.get(entry.person) ?? entry).nonce !== entry.nonce
     if (order < 0 && !hasOtherKey) owners.set(keyOf(entry), entry)
   }
+  // One desk can sign any number of files, so none of them renames a key that most desks hold.
+  for (const entry of own) if (isCommon(entry) && owners.has(keyOf(entry))) owners.set(keyOf(entry), entry)
   return { entries: [...owners.values()], claimants }
 }
 

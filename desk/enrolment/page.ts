@@ -25,7 +25,7 @@ import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { namesText } from '../names.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
-import { acceptedRolls, enrolledIn } from '../tasks/enrolment.ts'
+import { enrolledIn } from '../tasks/enrolment.ts'
 import { dateText, timeText } from '../times.ts'
 import { agreementOf, filesHtml, otherListHtml } from './agreement.ts'
 import { type Counted, countedIn, missingPath } from './counted.ts'
@@ -124,12 +124,19 @@ function expectedOf({ reading, situation }: ElectionVisit, voters: StoredList): 
   const open = enrolledIn({ ...situation, files: { ...situation.files, exchangesWithVoters: undefined } })
     .filter(({ roll, phase }) => roll === undefined && phase !== 'abandoned')
     .map(({ draft }) => draft.uuid)
-  const signed = enrolledIn(situation)
-    .filter(({ roll }) =>
-      roll?.signers.some((key) => equalBytes(key, situation.registrar ?? new Uint8Array())),
-    )
-    .map(({ draft }) => draft.uuid)
-  return { voters, registrars, registrarName, open, accepted: acceptedRolls(situation), signed, isPublished }
+  // The accepted roll of a reserve counts later if its first exchange is abandoned.
+  const living = (situation.exchanges ?? [])
+    .map(({ record }) => record)
+    .filter(({ phase }) => phase !== 'abandoned')
+  const accepted = new Map<string, string>()
+  const signed: string[] = []
+  for (const { draft, roll } of new Set([...enrolledIn(situation), ...living])) {
+    if (roll === undefined) continue
+    accepted.set(draft.uuid, toHex(roll.hash))
+    if (roll.signers.some((key) => situation.registrar && equalBytes(key, situation.registrar)))
+      signed.push(draft.uuid)
+  }
+  return { voters, registrars, registrarName, open, accepted, signed, isPublished }
 }
 
 /** Whether the clerk must confirm that no more files will come. */

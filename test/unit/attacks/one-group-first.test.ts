@@ -225,6 +225,16 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.deepEqual(await paperPeople(), ['Ada', 'Ben', 'Cy', 'Hal'])
     }))
 
+  it('keeps the name that most desks hold against an older log-in in an unused file, and says so', () =>
+    withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
+      const open = keys()
+      const [cy, hal] = [await entry('cy', 900, 'c', open), await entry('hal', 1000, 'c', open)]
+      const files = [1, 2, 3].map((desk) => file(desk, [cy]))
+      await accept(5, files)
+      assert.match(await bring(...files, file(3, [hal], CLOSES_AT)), /belong to other people: Hal/)
+      assert.deepEqual(await paperPeople(), ['Cy'])
+    }))
+
   it("never keeps a helper's name beside a key, in whatever order the files come", () =>
     withClerk(async ({ keys, entry, file, accept, bring, paperPeople }) => {
       const open = keys()

@@ -20,12 +20,13 @@ import { hearKeptCopies, type Receiving } from './kept-copies.ts'
 import * as limits from './limits.ts'
 import { topicName } from './names.ts'
 import { TOPIC_LIMITS } from './protocols.ts'
-import { monotonic } from './tuning.ts'
+import { shareThread } from './thread.ts'
 import {
   type GossipHandler,
   type IsKept,
   NetworkError,
   type PeerName,
+  type TakeTurn,
   type Topic,
   type Verdict,
 } from './types.ts'
@@ -62,6 +63,15 @@ function ownBytes(message: Uint8Array): Uint8Array {
   return buffer.byteLength > 1.25 * length
     ? new Uint8Array(message)
     : new Uint8Array(buffer, byteOffset, length)
+}
+
+/** Gives each received message its own bytes. Gossipsub keeps it for seconds, and would keep its whole frame. */
+function detachMessages(pubsub: Receiving): void {
+  const validate = pubsub.validateReceivedMessage.bind(pubsub)
+  pubsub.validateReceivedMessage = (peer, message) => {
+    if (message.data !== undefined) message.data = ownBytes(message.data)
+    return validate(peer, message)
+  }
 }
 
 const TOPICS: readonly Topic[] = ['transactions', 'consensus', 'blocks']
@@ -190,6 +200,8 @@ function onStepBack(callback: () => void): () => void {
 }
 
 export interface Gossip {
+  /** The account of the thread's time, which the host also uses for requests and answers. */
+  readonly takeTurn: TakeTurn
   /** Joins all topics that have a subscriber. After `start`, `subscribe` joins its topic at once. */
   start(): void
   subscribe(topic: Topic, handler: GossipHandler): void
@@ -222,7 +234,9 @@ export function createGossip(
   const forwarding = new Set<ReturnType<typeof setTimeout>>()
 
   separateOpenings(pubsub)
-  meterFrames(pubsub, isKept, onBroken, monotonic)
+  const takeTurn = shareThread(isKept)
+  meterFrames(pubsub, takeTurn, onBroken)
+  detachMessages(pubsub)
   sendVotesFirst(pubsub, topicName(networkId, 'transactions'))
   const votes = topicName(networkId, 'consensus')
 
@@ -240,7 +254,7 @@ export function createGossip(
 
   /** Only an accepted copy is reported, because any other report would keep the first one from being forwarded. */
   const copies = hearKeptCopies(pubsub, votes, isKept, async (id, from, payload) => {
-    const verdict = await queues.get('consensus')?.judge(from, ownBytes(payload))
+    const verdict = await queues.get('consensus')?.judge(from, payload)
     if (verdict === 'accept' && copies.noteAccepted(id)) report(id, from, verdict)
   })
 
@@ -250,7 +264,7 @@ export function createGossip(
     const queue = topic && queues.get(topic)
     if (topic === undefined || queue === undefined) return
     const from = propagationSource.toString()
-    queue.judge(from, ownBytes(msg.data)).then((verdict) => {
+    queue.judge(from, msg.data).then((verdict) => {
       if (!isStarted) return
       if (topic === 'consensus' && verdict === 'accept') copies.noteAccepted(msgId)
       const isBatch = topic === 'transactions' && msg.data.length >= limits.ANNOUNCED_BYTES
@@ -260,6 +274,7 @@ export function createGossip(
     })
   }
   return {
+    takeTurn,
     start: () => {
       isStarted = true
       endLooks = onStepBack(() => forget(pubsub))
@@ -275,6 +290,7 @@ export function createGossip(
           (from) => onOverflow(from, topic),
           createDeadline,
           isKept,
+          (from) => takeTurn(from, topic),
         ),
       )
       if (isStarted) pubsub.subscribe(topicName(networkId, topic))

@@ -17,7 +17,7 @@ import { BROKEN_FRAME_POINTS, GOSSIP_CHECK_MS, REJECTED_MESSAGE_POINTS } from '.
 import { Membership } from './membership.ts'
 import { protocolId } from './names.ts'
 import { watchPeers } from './pings.ts'
-import { ask, serve } from './request-response.ts'
+import { ask, inTurns, serve } from './request-response.ts'
 import { createScores, type Scores } from './scores.ts'
 import { monotonic, protocolLimits } from './tuning.ts'
 import {
@@ -28,6 +28,7 @@ import {
   type PeerName,
   type Protocol,
   type RequestHandler,
+  type TakeTurn,
   type Topic,
 } from './types.ts'
 
@@ -67,6 +68,8 @@ class Libp2pHost implements Libp2pTransport {
   /** The peers to which connections are kept, each with the controller that ends this. */
   readonly #kept = new Map<PeerName, AbortController>()
   readonly isKept: IsKept = (peer) => this.#kept.has(peer)
+  /** A host without gossip is a client, which need not share its thread. */
+  readonly takeTurn: TakeTurn = (peer, work) => this.#gossip?.takeTurn(peer, work) ?? Promise.resolve()
   readonly #members: Membership
   readonly #gossip: Gossip | undefined
   readonly #stopping = new AbortController()
@@ -221,7 +224,10 @@ class Libp2pHost implements Libp2pTransport {
           // A request takes its place only when it has arrived, because its sender decides how long that takes.
           const admit: RequestHandler = (...request) => {
             isAdmitted = admission.enter(from)
-            return (isAdmitted ? handler : refuseBusy)(...request)
+            return inTurns(
+              () => (isAdmitted ? handler : refuseBusy)(...request),
+              () => this.takeTurn(from, 'requests'),
+            )
           }
           this.#members.wasOfUse(from)
           try {
@@ -264,9 +270,11 @@ class Libp2pHost implements Libp2pTransport {
       const answer = ask(what, id, open, request, limits, signal, this.#stopping.signal)
       for await (const chunk of answer) {
         await isMember
+        await this.takeTurn(peer, 'answers')
         yield chunk
       }
       await isMember
+      await this.takeTurn(peer, 'answers')
       this.#members.wasOfUse(peer)
     } catch (failure) {
       // That the peer is not a member explains why it does not answer.

@@ -119,16 +119,10 @@ export const MAX_GOSSIP_FRAME_BYTES: number = 16 * MIB
 export const MAX_GOSSIP_FRAME_FIELDS = 50_000
 /** The name of a topic in a frame. Ours have about 100 bytes. */
 export const MAX_TOPIC_NAME_BYTES = 1024
-/** The work of reading a frame is this number plus the number of its fields. */
-export const GOSSIP_FRAME_WORK = 10
-/** The work that a peer may cause in a second: 15,000 messages, each in its own frame. Kept peers have no limit. */
-export const GOSSIP_WORK_PER_SECOND = 200_000
-/** The work that a peer may cause at once, because frames pile up while a node or a connection stalls. */
-export const GOSSIP_BURST_WORK: number = 5 * GOSSIP_WORK_PER_SECOND
-/** The work after which a peer's frames wait for the event loop. It takes some milliseconds. */
-export const GOSSIP_TURN_WORK = 10_000
 /** Received bytes of a gossip stream that wait to be read. Above this, the stream is cut without a penalty. */
 export const MAX_GOSSIP_UNREAD_BYTES: number = 2 * MAX_GOSSIP_FRAME_BYTES
+/** Maximum frames that are still read after their stream has closed. The rest is dropped. */
+export const MAX_FRAMES_AFTER_CLOSE = 16
 /** Gossip that waits for a slow peer. Further batches are dropped. If other messages exceed it, the peer is disconnected, and starts with empty buffers when it comes back. */
 export const MAX_GOSSIP_OUTBOUND_BYTES: number = 32 * MIB
 /** The time in which a peer must agree to our gossip stream. It is as long as that for identifying. */
@@ -168,6 +162,15 @@ export const SEEN_MS = 15_000
 export const MAX_KEPT_MESSAGE_IDS = 4096
 /** The time after which a missing verdict counts as `ignore`. Gossipsub forgets the message after 5 s anyway. */
 export const VERDICT_TIMEOUT_MS = 10_000
+
+// ---- the thread ------------------------------------------------------------------------------------------
+/** How long the work of peers goes on before timers and sockets run: on an idle node, and on a busy one. */
+export const MIN_SLICE_MS = 10
+export const MAX_SLICE_MS = 100
+/** Maximum time that one turn counts. An honest vote can complete a quorum, and so have a block executed. */
+export const MAX_CHARGE_MS = 50
+/** Maximum idle lines whose time is remembered: each kind of work, for each connection. */
+export const MAX_THREAD_LINES: number = 6 * MAX_CONNECTIONS
 
 // ---- scores --------------------------------------------------------------------------------------------------------------------
 /** The points at which a peer is disconnected and refused. */

@@ -29,6 +29,11 @@ export type PeerName = string
 /** Whether this host keeps a connection to a peer, as it does to validators. A stranger cannot become such a peer. */
 export type IsKept = (peer: PeerName) => boolean
 
+/** The kinds of work that a peer causes. `answers` are its answers to our requests. */
+export type Work = Topic | 'frames' | 'requests' | 'answers'
+/** Resolves when it is this peer's turn on the thread. The time until the caller next waits counts as the peer's. */
+export type TakeTurn = (peer: PeerName, work: Work) => Promise<void>
+
 export interface Peer {
   readonly id: PeerName
   readonly addresses: readonly string[]
@@ -53,6 +58,8 @@ export interface Transport {
   peers(): readonly Peer[]
   /** If this is absent, no peer is kept. */
   readonly isKept?: IsKept
+  /** Handlers begin in a turn. A handler that has waited takes another one before costly work. */
+  readonly takeTurn?: TakeTurn
   dial(address: string, signal?: AbortSignal): Promise<PeerName>
   subscribe(topic: Topic, handler: GossipHandler): void
   publish(topic: Topic, payload: Uint8Array): Promise<void>

@@ -2,12 +2,14 @@
  * The bounded queue before a topic's subscriber. Messages that do not fit are ignored: a flood must cost its sender
  * more than us.
  *
- * Each peer has a line, and the lines take turns. Peer ids cost nothing, so equal shares are not enough. Kept peers,
- * such as validators, get every second turn, a reserve of running places, and the space of other peers if needed.
+ * Each peer has a line, and the lines take turns for the running places. Peer ids cost nothing, so equal shares are
+ * not enough. Kept peers, such as validators, get every second place, a reserve of places, and the space of other
+ * peers if needed. A message with a place then waits for its peer's turn on the thread (`thread.ts`).
  */
 import { type CreateDeadline, createDeadline, orAborted } from './deadline.ts'
 import { VERDICT_TIMEOUT_MS } from './limits.ts'
 import type { TopicLimits } from './protocols.ts'
+import { shareThread } from './thread.ts'
 import type { GossipHandler, IsKept, PeerName, Verdict } from './types.ts'
 
 export interface VerdictQueue {
@@ -32,11 +34,13 @@ interface Line extends Load {
   readonly from: PeerName
   readonly isKept: boolean
   readonly waiting: Waiting[]
+  /** Whether a message waits for the thread. Only one does, so that a slow line cannot collect the places. */
+  isAtThread: boolean
 }
 
 /**
  * Creates a queue. `onOverflow` gets the sender of each message that does not fit or is pushed out. By default,
- * deadlines use the system's timers.
+ * deadlines use the system's timers, and the queue shares the thread with no other.
  */
 export function createVerdictQueue(
   handler: GossipHandler,
@@ -44,21 +48,24 @@ export function createVerdictQueue(
   onOverflow: (from: PeerName) => void,
   deadlines: CreateDeadline = createDeadline,
   isKept: IsKept = () => false,
+  turnOf: (from: PeerName) => Promise<void> = ownTurns(isKept),
 ): VerdictQueue {
   const lines = new Lines(limits, isKept, ({ from, resolve }) => {
     onOverflow(from)
     resolve('ignore')
   })
+  const run = async (message: Waiting): Promise<void> => {
+    await turnOf(message.from)
+    lines.leaveThread(message)
+    const judging = verdictOf(handler, message, deadlines)
+    work()
+    const verdict = await judging
+    lines.end(message)
+    message.resolve(verdict)
+    work()
+  }
   const work = (): void => {
-    for (;;) {
-      const next = lines.begin()
-      if (next === undefined) return
-      verdictOf(handler, next, deadlines).then((verdict) => {
-        lines.end(next)
-        next.resolve(verdict)
-        work()
-      })
-    }
+    for (let next = lines.begin(); next !== undefined; next = lines.begin()) void run(next)
   }
   return {
     judge: (from, payload) => {
@@ -68,6 +75,11 @@ export function createVerdictQueue(
       })
     },
   }
+}
+
+function ownTurns(isKept: IsKept): (from: PeerName) => Promise<void> {
+  const takeTurn = shareThread(isKept)
+  return (from) => takeTurn(from, 'consensus')
 }
 
 class Lines {
@@ -112,7 +124,8 @@ class Lines {
     const isReserve = free <= this.#limits.concurrency / 4
     let next: Line | undefined
     for (const line of this.#lines.values()) {
-      if (line.waiting.length === 0 || (isReserve && (!line.isKept || line.running > 0))) continue
+      if (line.waiting.length === 0 || line.isAtThread) continue
+      if (isReserve && (!line.isKept || line.running > 0)) continue
       if (next === undefined || line.isKept === this.#isTurnOfKept) next = line
       if (next.isKept === this.#isTurnOfKept) break
     }
@@ -121,7 +134,12 @@ class Lines {
     this.#lines.delete(next.from)
     this.#lines.set(next.from, next)
     for (const load of [next, this.#all]) load.running += 1
+    next.isAtThread = true
     return next.waiting.shift()
+  }
+
+  leaveThread({ from }: Waiting): void {
+    this.#lines.get(from)!.isAtThread = false
   }
 
   end(message: Waiting): void {
@@ -131,7 +149,8 @@ class Lines {
   }
 
   #newLine(from: PeerName): Line {
-    return { from, isKept: this.#isKept(from), waiting: [], messages: 0, bytes: 0, running: 0 }
+    const isKept = this.#isKept(from)
+    return { from, isKept, waiting: [], isAtThread: false, messages: 0, bytes: 0, running: 0 }
   }
 
   /** Drops the newest messages of other lines until `needed` fits. Lines of kept peers come last, long lines first. */

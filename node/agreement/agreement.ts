@@ -4,9 +4,9 @@
  * `runner.ts` goes from height to height, and `height-run.ts` runs one height: it feeds the core (`consensus/`), writes the journal, and has votes signed
  * (`vote-signer.ts`). This file judges the messages of peers before they reach the core, and watches over the use of this validator's key.
  */
-import { ok, RecentMap, type Refusal, type Result, refuse } from '../../base/index.ts'
-import type { Evidence, Message, Signed, Statement } from '../../consensus/index.ts'
-import { authenticate, decodeMessage } from '../../consensus/index.ts'
+import { ok, RecentMap } from '../../base/index.ts'
+import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
+import { authenticate, decodeMessage, isFlawed } from '../../consensus/index.ts'
 import { sha256Hex } from '../../crypto/index.ts'
 import {
   beleniosElection,
@@ -26,7 +26,7 @@ import type { Pool } from '../pool/pool.ts'
 import type { Sync } from '../sync/sync.ts'
 import { SeatAcceptance } from './acceptance.ts'
 import { Assembly } from './assembly.ts'
-import { attachedBlockId } from './consensus-message.ts'
+import { hasOnlyIds, isAttached, isPadded } from './attached-block.ts'
 import { EvidenceSubmitter } from './evidence.ts'
 import { type Heard, LatestVotes } from './latest-votes.ts'
 import { OwnKeyWatch } from './own-key.ts'
@@ -135,10 +135,17 @@ export class Agreement {
     if (height > next) sync.noteHeight(from, height - 1)
     // If the set of this height can still change, the message's key may have no seat then. Ask before any wait.
     if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isCertain(height)) return 'ignore'
-    const block = blockOf(decoded.value, envelope.value.block)
-    if (!block.ok) return 'reject'
+    // The core does not check a statement that it knows, but other nodes would reject what this one forwards.
+    if (isFlawed(message.value, validatorSets.at(height).keys.length)) return 'reject'
+    const bytes = envelope.value.block
+    if (!isAttached(decoded.value, bytes)) return 'reject'
     const round = this.#runner.roundAt(height)
     if (!this.#signers.admits(signed, round)) return 'ignore'
+    // Validators send only ids. Whole transactions in a repeat would make honest peers forward costly work.
+    if (bytes !== undefined && this.#signers.wasForwarded(signed) && !hasOnlyIds(bytes)) return 'ignore'
+    const block = bytes === undefined ? ok(undefined) : decodeReferring(bytes)
+    if (!block.ok) return 'reject'
+    if (block.value !== undefined && isPadded(decoded.value, block.value)) return 'ignore'
     // Remember the message only after its block is complete, because another peer may have sent it with wrong references.
     const whole = block.value && (await this.#assembly.complete(block.value, from))
     if (whole === false) return 'reject'
@@ -146,7 +153,7 @@ export class Agreement {
     this.#passed.set(hash, clock.monotonic())
     this.#latestVotes.hear(signed)
     const outcome = await this.#runner.receive(message.value, whole)
-    if (outcome === 'ignore' || outcome === 'reject') return outcome
+    if (outcome === 'ignore') return outcome
     return this.#signers.forwards(signed, outcome, round) ? 'accept' : 'ignore'
   }
 
@@ -198,17 +205,4 @@ export class Agreement {
   queues(): readonly QueueFill[] {
     return [...this.#assembly.queues(), ...this.#runner.queues()]
   }
-}
-
-/** The block that travels with a message. Undefined for a message that needs none. Refuses if it is missing, superfluous, or not the one that the message names. */
-function blockOf(
-  message: Message,
-  bytes: Uint8Array | undefined,
-): Result<ReferringBlock | undefined, Refusal<'malformed'>> {
-  const id = attachedBlockId(message)
-  if (id === undefined && bytes === undefined) return ok(undefined)
-  if (id === undefined || bytes === undefined) return refuse('malformed', 'a block is missing or superfluous')
-  const block = decodeReferring(bytes)
-  if (!block.ok) return block
-  return block.value.id === id ? block : refuse('malformed', 'another block than the message names')
 }

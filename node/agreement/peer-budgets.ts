@@ -1,12 +1,13 @@
 /**
- * Limits the consensus messages of each peer. A validator's own votes have a second budget at the peer ids in its
- * addresses, so that nothing that others make it forward can crowd them out.
+ * Limits the consensus messages of each peer. A validator's own votes have a second budget at its own peer id,
+ * so that nothing that others make it forward can crowd them out.
  */
 import { Budget, toHex } from '../../base/index.ts'
 import { decodeMessage } from '../../consensus/index.ts'
 import { decodeEnvelope, type PeerName } from '../../network/index.ts'
 import type { Clock } from '../clock.ts'
 import { MAX_PEER_BUDGETS, PEER_MESSAGES_BURST, PEER_MESSAGES_PER_SECOND } from '../limits.ts'
+import { isPeerOf } from '../peers/validator-peer.ts'
 import type { ValidatorSets } from './validator-sets.ts'
 
 const LIMITS = { perSecond: PEER_MESSAGES_PER_SECOND, burst: PEER_MESSAGES_BURST, keys: MAX_PEER_BUDGETS }
@@ -30,9 +31,8 @@ export class PeerBudgets {
 
   /** The signature is checked later. A stranger's message is not even decoded. */
   #isOwn(from: PeerName, payload: Uint8Array): boolean {
-    const ending = `/p2p/${from}`
     const { validators } = this.#validatorSets.genesis()
-    const named = validators.filter(({ addresses }) => addresses.some((address) => address.endsWith(ending)))
+    const named = validators.filter((validator) => isPeerOf(validator, from))
     if (named.length === 0) return false
     const envelope = decodeEnvelope(payload)
     const message = envelope.ok ? decodeMessage(envelope.value.message) : envelope

@@ -4,9 +4,8 @@
  */
 import { assert } from '../../base/index.ts'
 import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
-import { isFlawed, MAX_HEIGHT } from '../../consensus/index.ts'
+import { MAX_HEIGHT } from '../../consensus/index.ts'
 import type { Decoded, WholeBlock } from '../../ledger/index.ts'
-import type { Verdict } from '../../network/index.ts'
 import { Turns } from '../../storage/index.ts'
 import type { Committed } from '../chain/chain.ts'
 import { demandKnownVersion } from '../chain/protocol-upgrade.ts'
@@ -28,7 +27,7 @@ export interface RunnerDependencies extends Omit<HeightRunDependencies, 'times' 
 }
 
 /** `new`: the message has changed the core's state. `known`: the core had its statement already. */
-export type Outcome = 'new' | 'known' | Exclude<Verdict, 'accept'>
+export type Outcome = 'new' | 'known' | 'ignore'
 
 export class Runner {
   readonly #options: AgreementOptions
@@ -116,16 +115,13 @@ export class Runner {
   }
 
   /**
-   * Takes a message that is authentic under a certain validator set, with its block. `ignore` if the core drops it or
-   * this node cannot judge it now.
+   * Takes a message that is authentic under a certain validator set and not flawed, with its block. `ignore` if the
+   * core drops it or this node cannot judge it now.
    */
   async receive(message: AuthenticMessage, block: WholeBlock | undefined): Promise<Outcome> {
     const { height } = message.signed.statement
     const next = this.#dependencies.chain.height() + 1
     if (height < next || this.#isStopped) return 'ignore'
-    const { validatorSets } = this.#options
-    // The core does not check a statement that it knows, but other nodes would reject what this one forwards.
-    if (isFlawed(message, validatorSets.at(height).keys.length)) return 'reject'
     if (height > next || this.#run?.height !== height || !this.#isAllowed) {
       this.#inbox.put(message, block, next)
       return 'ignore'

@@ -60,6 +60,10 @@ export class SignerLimits {
     return true
   }
 
+  wasForwarded(signed: Signed): boolean {
+    return Number.isFinite(this.#forwardedAt.get(statementKey(signed)))
+  }
+
   /** Whether to forward a statement that the core has taken now (`new`) or earlier (`known`). */
   forwards(signed: Signed, outcome: 'new' | 'known', ours: number): boolean {
     const key = statementKey(signed)

@@ -6,6 +6,8 @@ import {
   beleniosElection,
   blockId,
   decodeBlock,
+  decodeHeaderOf,
+  decodeReferring,
   decodeSparingWithId,
   decodeWholeBlock,
   validatorsRoot,
@@ -40,10 +42,12 @@ export function proveBlock(
   certified: CertifiedBlock,
   options: ImportOptions,
 ): Result<ProvenBlock, ProofRefusal> {
+  const header = decodeHeaderOf(certified.block)
+  if (!header.ok) return header
+  const certificate = proveHeader(header.value, certified.certificate, options)
+  if (!certificate.ok) return certificate
   const block = decodeBlock(certified.block)
   if (!block.ok) return block
-  const certificate = proveHeader(block.value.header, certified.certificate, options)
-  if (!certificate.ok) return certificate
   if (!isWhole(block.value)) return refuse('malformed', 'the transactions do not match the header')
   const { height, blockId: id } = certificate.value
   return ok({ height, id, bytes: certified.block, certificate: certificate.value })
@@ -103,26 +107,31 @@ async function commitNext(
   await chain.commit(executed.value, certificate)
 }
 
-/** Imports the next block from a peer's announcement, after verifying its certificate and its ballots. Rejects like `commitProven`. */
+/**
+ * Imports the next block from a peer's announcement, after verifying its certificate and its ballots. Reads the body
+ * only after the certificate has proved the header. Rejects like `commitProven`.
+ */
 export async function importAnnounced(
-  block: ReferringBlock,
-  encoded: Uint8Array,
-  complete: () => Promise<WholeBlock | false | undefined>,
+  header: BlockHeader,
+  certified: CertifiedBlock,
+  complete: (block: ReferringBlock) => Promise<WholeBlock | false | undefined>,
   options: ImportOptions,
   dependencies: { readonly chain: Chain; readonly logger: Logger },
 ): Promise<Result<void, ImportRefusal>> {
   const { chain } = dependencies
-  const { height } = block.header
+  const { height } = header
   if (height > chain.height() + 1 || height < chain.height()) {
     return refuse('not-next', `height ${height} while the chain is at ${chain.height()}`)
   }
   const isHead = height === chain.height()
-  if (isHead && block.id === toHex(chain.state().head.id))
+  if (isHead && equalBytes(blockId(header), chain.state().head.id))
     return refuse('not-next', 'this node has the block already')
-  const certificate = proveHeader(block.header, encoded, options)
+  const certificate = proveHeader(header, certified.certificate, options)
   if (!certificate.ok) return certificate
   if (isHead) throw fork(height)
-  const whole = await complete()
+  const block = decodeReferring(certified.block)
+  if (!block.ok) return block
+  const whole = await complete(block.value)
   if (whole === false) return refuse('malformed', 'the transactions do not match the header')
   if (whole === undefined || height !== chain.height() + 1)
     return refuse('not-next', 'transactions of the block are missing')

@@ -10,6 +10,7 @@ import type { Agreement } from '../agreement/agreement.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
 import { MAX_LOST_ROUNDS, SILENT_ROUNDS } from '../limits.ts'
+import { isPeerOf } from '../peers/validator-peer.ts'
 import type { Pool } from '../pool/pool.ts'
 import type { Sync } from '../sync/sync.ts'
 import type { Machine, MachineReadings } from './machine.ts'
@@ -104,7 +105,7 @@ function presencesOf(sources: VitalsSources, nodes: readonly PeerName[]): readon
     const heard = agreement.heard().get(toHex(publicKey))
     const isSelf = index === self
     const silentMs = isSelf ? 0 : now - (heard?.at ?? startedAt)
-    const peer = nodes.find((id) => isOneOf(id, addresses))
+    const peer = nodes.find((id) => isPeerOf({ addresses }, id))
     const answersSince = peer === undefined ? undefined : sync.answersSince(peer)
     return present({
       index,
@@ -139,16 +140,11 @@ interface Claim {
 
 /** What validators' nodes report. Other nodes count only if there are none, because anyone can run any number of them. */
 function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]): readonly Claim[] {
-  const addresses = genesis.validators.flatMap((validator) => validator.addresses)
-  const validators = nodes.filter((id) => isOneOf(id, addresses))
+  const validators = nodes.filter((id) => genesis.validators.some((validator) => isPeerOf(validator, id)))
   return (validators.length > 0 ? validators : nodes).flatMap((id) => {
     const clockLeadMs = sync.clockLeadMs(id)
     return clockLeadMs === undefined ? [] : [{ height: sync.heightOf(id) ?? 0, clockLeadMs }]
   })
-}
-
-function isOneOf(peer: PeerName, addresses: readonly string[]): boolean {
-  return addresses.some((address) => address.endsWith(`/p2p/${peer}`))
 }
 
 /** The highest height that more than `faulty` nodes claim, or the lowest claim if there are fewer. So `faulty` liars cannot make this node look late. */

@@ -2,25 +2,19 @@
  * Receives gossip and announces final blocks. Verdicts: `accept` for new and valid messages; `reject` for messages that no honest peer forwards in any state;
  * `ignore` for all others (known, outdated, too early, no space).
  */
-import { equalBytes } from '../../base/index.ts'
 import { proposerOf } from '../../consensus/index.ts'
-import {
-  type BlockHeader,
-  blockId,
-  decodeHeaderOf,
-  decodeReferring,
-  encodeReferring,
-} from '../../ledger/index.ts'
+import { decodeHeaderOf, encodeReferring, type ReferringBlock } from '../../ledger/index.ts'
 import type { GossipHandler, PeerName, Topic, Verdict } from '../../network/index.ts'
 import { decodeCertifiedBlock, decodeTransactionBatch, encodeCertifiedBlock } from '../../network/index.ts'
 import type { Agreement } from '../agreement/agreement.ts'
 import type { AgreementOptions } from '../agreement/validator-sets.ts'
 import { importAnnounced } from '../chain/block-import.ts'
-import type { Chain, Committed, CommonParts } from '../chain/chain.ts'
+import type { Committed, CommonParts } from '../chain/chain.ts'
 import { isNeverValid } from '../pool/entry.ts'
 import type { Pool } from '../pool/pool.ts'
 import type { Sync } from '../sync/sync.ts'
 import type { Publish } from './publish.ts'
+import { isPeerOf } from './validator-peer.ts'
 
 export interface GossipDependencies extends Omit<CommonParts, 'clock'> {
   readonly pool: Pool
@@ -29,31 +23,36 @@ export interface GossipDependencies extends Omit<CommonParts, 'clock'> {
 }
 
 export function receiveGossip(options: AgreementOptions, dependencies: GossipDependencies): void {
-  const { transport, pool, agreement } = dependencies
+  const { transport, agreement } = dependencies
   const subscribe = (topic: Topic, judge: GossipHandler): void =>
     transport.subscribe(topic, async (from, payload) => {
       const verdict = await judge(from, payload)
       return verdict === 'reject' && isValidator(from, options) ? 'ignore' : verdict
     })
-  subscribe('transactions', (from, payload) => receiveTransactions(pool, from, payload))
+  subscribe('transactions', (from, payload) => receiveTransactions(dependencies, from, payload))
   subscribe('consensus', (from, payload) => agreement.receive(from, payload))
   subscribe('blocks', (from, payload) => receiveBlock(options, dependencies, from, payload))
 }
 
 /**
- * Returns whether the chain names this peer in a validator's address. Such a peer is never refused for
+ * Returns whether this peer is a validator's node. Such a peer is never refused for
  * gossip. It may only have forwarded the message, and without it the others may lack a quorum.
  */
 function isValidator(peer: PeerName, { validatorSets }: AgreementOptions): boolean {
   const { validators } = validatorSets.genesis()
-  return validators.some(({ addresses }) => addresses.some((address) => address.endsWith(`/p2p/${peer}`)))
+  return validators.some((validator) => isPeerOf(validator, peer))
 }
 
-async function receiveTransactions(pool: Pool, from: PeerName, payload: Uint8Array): Promise<Verdict> {
+async function receiveTransactions(
+  { pool, transport }: GossipDependencies,
+  from: PeerName,
+  payload: Uint8Array,
+): Promise<Verdict> {
   const batch = decodeTransactionBatch(payload)
   if (!batch.ok) return 'reject'
   // Until the verifier has space, messages stay in the topic's queue, which has a limit for each peer. So a node reads no faster than it can verify.
   await pool.room()
+  await transport.takeTurn?.(from, 'transactions')
   const outcomes = await pool.addMany(batch.value, from, false)
   const bad = outcomes.filter(
     ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
@@ -73,28 +72,24 @@ async function receiveBlock(
 ): Promise<Verdict> {
   const certified = decodeCertifiedBlock(payload)
   if (!certified.ok) return 'reject'
-  // A validator has nearly every announced block already, and need not read its thousands of ids.
   const header = decodeHeaderOf(certified.value.block)
-  if (header.ok && isCommitted(header.value, chain)) return 'ignore'
-  const block = decodeReferring(certified.value.block)
-  if (!block.ok) return 'reject'
-  const { height } = block.value.header
+  if (!header.ok) return 'reject'
+  const { height } = header.value
   // If the block cannot be completed here, sync fetches it like any block that gossip lost.
   if (height > chain.height()) sync.noteHeight(from, height)
   try {
-    const { certificate } = certified.value
-    const complete = (): ReturnType<Agreement['complete']> => agreement.complete(block.value, from)
-    const imported = await importAnnounced(block.value, certificate, complete, options, { chain, logger })
+    const complete = (block: ReferringBlock): ReturnType<Agreement['complete']> =>
+      agreement.complete(block, from)
+    const imported = await importAnnounced(header.value, certified.value, complete, options, {
+      chain,
+      logger,
+    })
     if (imported.ok) return 'accept'
     return imported.error.code === 'not-next' ? 'ignore' : 'reject'
   } catch (error) {
     onFailure(error)
     return 'ignore'
   }
-}
-
-function isCommitted(header: BlockHeader, chain: Chain): boolean {
-  return header.height === chain.height() && equalBytes(blockId(header), chain.state().head.id)
 }
 
 /** Announces a final block to nodes that take no part in agreement. Only the proposer of the round in which it became final does this. */

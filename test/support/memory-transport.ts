@@ -10,6 +10,7 @@ import { type CreateDeadline, type Deadline, deadlinesBy, systemTimer } from '..
 import { BROKEN_FRAME_POINTS, REJECTED_MESSAGE_POINTS, SEEN_MS } from '../../network/limits.ts'
 import { TOPIC_LIMITS } from '../../network/protocols.ts'
 import { createScores, type Scores } from '../../network/scores.ts'
+import { shareThread } from '../../network/thread.ts'
 import { monotonic, protocolLimits, type Tuning } from '../../network/tuning.ts'
 import {
   type GossipHandler,
@@ -18,6 +19,7 @@ import {
   type PeerName,
   type Protocol,
   type RequestHandler,
+  type TakeTurn,
   type Topic,
   type Transport,
 } from '../../network/types.ts'
@@ -70,6 +72,8 @@ export class MemoryTransport implements Transport {
   /** The peers that count as kept. A test adds them. */
   readonly kept: Set<PeerName> = new Set()
   readonly isKept = (peer: PeerName): boolean => this.kept.has(peer)
+  /** Work takes no time here, so that the order of turns does not depend on the machine. */
+  readonly takeTurn: TakeTurn = shareThread(this.isKept, () => 0)
   readonly #queues = new Map<Topic, VerdictQueue>()
   readonly #served = new Map<Protocol, Served>()
   /** The time at which each message was seen, oldest first. */
@@ -122,7 +126,14 @@ export class MemoryTransport implements Transport {
   subscribe(topic: Topic, handler: GossipHandler): void {
     this.#queues.set(
       topic,
-      createVerdictQueue(handler, TOPIC_LIMITS[topic], () => undefined, this.#deadlines, this.isKept),
+      createVerdictQueue(
+        handler,
+        TOPIC_LIMITS[topic],
+        () => undefined,
+        this.#deadlines,
+        this.isKept,
+        (from) => this.takeTurn(from, topic),
+      ),
     )
   }
 

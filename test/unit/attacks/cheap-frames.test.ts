@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { fieldsOf } from '../../../network/gossip-fields.ts'
 import { meterFrames, type Reading } from '../../../network/gossip-frames.ts'
 import * as limits from '../../../network/limits.ts'
+import { shareThread } from '../../../network/thread.ts'
 
 const varint = (n: number): number[] => (n < 128 ? [n] : [(n % 128) | 128, ...varint(Math.floor(n / 128))])
 const field = (number: number, ...parts: readonly Uint8Array[]): Buffer => {
@@ -13,7 +14,6 @@ const times = (count: number, bytes: Uint8Array): Buffer => Buffer.alloc(count *
 const EMPTY = new Uint8Array()
 const TOPIC = Buffer.from('topic')
 const IDS = times(5000, field(1, new Uint8Array(32)))
-const BURST = limits.GOSSIP_BURST_WORK / limits.GOSSIP_FRAME_WORK
 
 /** A stand-in for gossipsub that counts frames. Its clock moves by `msPerFrame` with each of them. */
 function aReader(isKept: boolean, msPerFrame = 0) {
@@ -31,9 +31,11 @@ function aReader(isKept: boolean, msPerFrame = 0) {
   }
   meterFrames(
     pubsub,
-    () => isKept,
+    shareThread(
+      () => isKept,
+      () => seen.frames * msPerFrame,
+    ),
     () => seen.penalised++,
-    () => seen.frames * msPerFrame,
   )
   const read = (count: number, frame: Uint8Array, arriving = 0): Promise<void> => {
     source = (async function* () {
@@ -50,25 +52,20 @@ function aReader(isKept: boolean, msPerFrame = 0) {
 }
 
 describe('cheap gossip frames', () => {
-  it('a stranger that floods empty frames loses its stream and gets points, also over several streams', async () => {
-    const { seen, read } = aReader(false)
-    await read(BURST - 1, EMPTY)
-    await read(100, EMPTY)
-    assert.deepEqual(seen, { frames: BURST, aborted: 1, penalised: 1 })
-  })
+  for (const isKept of [true, false])
+    it(`a ${isKept ? 'kept peer' : 'stranger'} that floods is never penalised, and other work goes on`, async () => {
+      const { seen, read } = aReader(isKept, 1)
+      const before = new Promise((resolve) => setImmediate(() => resolve(seen.frames)))
+      await read(1000, EMPTY)
+      assert.equal(await before, limits.MIN_SLICE_MS)
+      assert.deepEqual(seen, { frames: 1000, aborted: 0, penalised: 0 })
+    })
 
-  it('a kept peer that floods is never penalised, and other work goes on meanwhile', async () => {
-    const { seen, read } = aReader(true)
-    const before = new Promise((resolve) => setImmediate(() => resolve(seen.frames)))
-    await read(BURST + 100, EMPTY)
-    assert.ok(Number(await before) <= limits.GOSSIP_TURN_WORK / limits.GOSSIP_FRAME_WORK)
-    assert.deepEqual(seen, { frames: BURST + 100, aborted: 0, penalised: 0 })
-  })
-
-  it('a peer may send 10,000 messages a second for as long as it likes', async () => {
-    const { seen, read } = aReader(false, 0.1)
-    await read(BURST, field(2, field(2, TOPIC), field(4, TOPIC)))
-    assert.deepEqual(seen, { frames: BURST, aborted: 0, penalised: 0 })
+  it('a peer that has left leaves only a few frames to read', async () => {
+    const { seen, read, stream } = aReader(false, 1)
+    setImmediate(() => stream.dispatchEvent(new Event('close')))
+    await read(1000, EMPTY)
+    assert.equal(seen.frames, limits.MIN_SLICE_MS + limits.MAX_FRAMES_AFTER_CLOSE)
   })
 
   it('the unread frames of a kept peer cannot fill the memory', async () => {
@@ -78,13 +75,13 @@ describe('cheap gossip frames', () => {
   })
 
   it('pieces of one byte cannot fill the memory while the reader waits for its turn', async () => {
-    const { seen, read, stream } = aReader(true)
+    const { seen, read, stream } = aReader(true, 1)
     setImmediate(() => {
       for (let i = 0; i <= 100_000; i++)
         stream.dispatchEvent(Object.assign(new Event('message'), { data: { byteLength: 1 } }))
     })
     await read(2000, EMPTY)
-    assert.deepEqual(seen, { frames: 1000, aborted: 1, penalised: 0 })
+    assert.deepEqual(seen, { frames: limits.MIN_SLICE_MS, aborted: 1, penalised: 0 })
   })
 
   it('the fullest frame that gossipsub sends passes', () => {

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../base/index.ts'
 import { encodeMessage, type Message, type Statement, statementBytes } from '../../../consensus/index.ts'
-import { decodeEnvelope, encodeEnvelope } from '../../../network/index.ts'
+import { decodeEnvelope, encodeEnvelope, peerNameOf } from '../../../network/index.ts'
 import { PeerBudgets } from '../../../node/agreement/peer-budgets.ts'
 import { SILENT } from '../../../node/index.ts'
 import { PEER_MESSAGES_BURST, REPEAT_INTERVAL_MS, START_WAIT_MS } from '../../../node/limits.ts'
@@ -82,7 +82,11 @@ describe('a node that gets many authentic messages of one validator', () => {
 describe('a validator that has forwarded more than its budget', () => {
   it('still delivers its own votes, which no other peer does in its name', () => {
     const founded = aGenesis({ validators: 4 })
-    const validators = founded.validators.map((one, index) => ({ ...one, addresses: [`/p2p/peer${index}`] }))
+    const peers = founded.validators.map(({ publicKey }) => peerNameOf(publicKey))
+    const validators = founded.validators.map((one, index) => ({
+      ...one,
+      addresses: [`/dns/a.example/tcp/1/p2p/${peers[index]}`],
+    }))
     const budgets = new PeerBudgets(
       {
         genesis: () => ({ ...founded, validators }),
@@ -96,10 +100,10 @@ describe('a validator that has forwarded more than its budget', () => {
       return encodeEnvelope({ message: encodeMessage({ kind: 'roundChange', signed, prepares: [] }) })
     }
     const foreign = voteOf(3)
-    for (const peer of ['peer0', 'stranger']) {
+    for (const peer of [peers[0]!, 'stranger']) {
       for (let count = 0; count < PEER_MESSAGES_BURST; count++) assert.ok(budgets.take(peer, foreign))
       assert.equal(budgets.take(peer, foreign), false)
-      assert.equal(budgets.take(peer, voteOf(0)), peer === 'peer0')
+      assert.equal(budgets.take(peer, voteOf(0)), peer === peers[0])
     }
   })
 })

@@ -2,18 +2,23 @@
 import { strict as assert } from 'node:assert'
 import { createUuid } from '../../../election/index.ts'
 import { encodeTransaction, type Transaction } from '../../../ledger/index.ts'
-import { encodeTransactionBatch } from '../../../network/index.ts'
+import { encodeTransactionBatch, peerNameOf } from '../../../network/index.ts'
 import { receiveGossip } from '../../../node/peers/gossip.ts'
 import { type Held, outcomesOf } from '../../../node/pool/held.ts'
-import { aDraft, aPreparation, aRoll, seededRandom } from '../../support/ledger-builders.ts'
+import { aDraft, aPreparation, aRoll, privateKeyOf, seededRandom } from '../../support/ledger-builders.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../support/node-chain.ts'
+
+const VALIDATOR = peerNameOf(privateKeyOf('validator'))
+const SECOND_ID = peerNameOf(privateKeyOf('second id'))
 
 type Hear = (from: string, payload: Uint8Array) => Promise<string>
 
 /** Returns the function with which a node judges a gossiped batch of transactions. */
 function judgeOf({ pool }: NodeChain): Hear {
   const validatorSets = {
-    genesis: () => ({ validators: [{ addresses: ['/dns/a.example/tcp/1/p2p/validator'] }] }),
+    genesis: () => ({
+      validators: [{ addresses: [VALIDATOR, SECOND_ID].map((id) => `/dns/a.example/tcp/1/p2p/${id}`) }],
+    }),
   }
   const topics = new Map<string, Hear>()
   receiveGossip(
@@ -56,8 +61,8 @@ describe('a message that every node refuses', () => {
     const judge = judgeOf(await aNodeChain())
     const garbage = Uint8Array.of(1, 2, 3)
     assert.deepEqual(
-      [await judge('stranger', garbage), await judge('validator', garbage)],
-      ['reject', 'ignore'],
+      [await judge('stranger', garbage), await judge(VALIDATOR, garbage), await judge(SECOND_ID, garbage)],
+      ['reject', 'ignore', 'reject'],
     )
   })
 })

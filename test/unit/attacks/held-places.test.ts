@@ -32,6 +32,7 @@ function aQueue(topic: Topic) {
     (from) => dropped.push(from),
     () => ({ signal: new AbortController().signal, stop: () => undefined }) as never,
     isKept,
+    async () => undefined,
   )
   return { judge, asked, held, dropped }
 }
@@ -56,6 +57,7 @@ describe('T32 peers that hold the places of a queue', () => {
   it('take turns with a peer that comes later', async () => {
     const { judge, asked, held } = aQueue('transactions')
     for (let i = 0; i < 500; i++) void judge('stranger', new Uint8Array(1))
+    await turn()
     void judge('observer', new Uint8Array(1))
     for (const letGo of held.slice(0, 2)) letGo()
     await turn()

@@ -5,6 +5,7 @@ import { createVerdictQueue } from '../../../network/verdict-queue.ts'
 const LIMITS: TopicLimits = { payloadBytes: 10, messages: 4, queuedBytes: 35, concurrency: 2 }
 const bytes = (length: number): Uint8Array => new Uint8Array(length)
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
+const atOnce = async (): Promise<void> => undefined
 
 /** A queue whose subscriber answers when told to. */
 function aQueue(limits: Partial<TopicLimits> = {}) {
@@ -14,6 +15,9 @@ function aQueue(limits: Partial<TopicLimits> = {}) {
     (from) => new Promise((answer) => asked.push({ from, answer })),
     { ...LIMITS, ...limits },
     (from) => overflows.push(from),
+    undefined,
+    undefined,
+    atOnce,
   )
   return { asked, overflows, judge: queue.judge }
 }
@@ -22,6 +26,7 @@ describe('the queue in front of a subscriber', () => {
   it('asks for the verdict, in order, so many at a time', async () => {
     const { asked, judge } = aQueue()
     const verdicts = ['a', 'b', 'c'].map((from) => judge(from, bytes(1)))
+    await turn()
     assert.deepEqual(
       asked.map(({ from }) => from),
       ['a', 'b'],
@@ -41,6 +46,7 @@ describe('the queue in front of a subscriber', () => {
   it('T32 rejects a payload over its limit without asking', async () => {
     const { asked, judge } = aQueue()
     judge('a', bytes(LIMITS.payloadBytes))
+    await turn()
     assert.equal(asked.length, 1)
     assert.equal(await judge('b', bytes(LIMITS.payloadBytes + 1)), 'reject')
     assert.equal(asked.length, 1)
@@ -51,6 +57,7 @@ describe('the queue in front of a subscriber', () => {
     const waiting = ['a', 'b', 'c', 'd'].map((from) => judge(from, bytes(1)))
     assert.equal(await judge('e', bytes(1)), 'ignore')
     assert.deepEqual(overflows, ['e'])
+    await turn()
     asked[0]!.answer('accept')
     await waiting[0]
     judge('e', bytes(1))

@@ -1,0 +1,29 @@
+/** Cheap checks of the block that travels with a consensus message. None of them decodes or hashes a transaction. */
+import { toHex } from '../../base/index.ts'
+import type { Message } from '../../consensus/index.ts'
+import { blockId, decodeBlock, decodeHeaderOf, type ReferringBlock } from '../../ledger/index.ts'
+import { attachedBlockId } from './consensus-message.ts'
+
+const ID_BYTES = 32
+
+/** Whether the bytes begin with the header that the message names, or are absent if it names none. */
+export function isAttached(message: Message, bytes: Uint8Array | undefined): boolean {
+  const id = attachedBlockId(message)
+  if (bytes === undefined) return id === undefined
+  const header = decodeHeaderOf(bytes)
+  return header.ok && toHex(blockId(header.value)) === id
+}
+
+export function hasOnlyIds(bytes: Uint8Array): boolean {
+  const block = decodeBlock(bytes)
+  return block.ok && block.value.transactions.every(({ length }) => length === ID_BYTES)
+}
+
+/**
+ * Whether a newly proposed block names a transaction twice, which no honest proposer does. Older releases forward
+ * such a block, so its sender is not at fault. If a quorum of them has prepared it, this node must follow.
+ */
+export function isPadded(message: Message, { items }: ReferringBlock): boolean {
+  if (message.kind !== 'proposal' || message.prepares.length > 0) return false
+  return new Set(items.map((item) => (typeof item === 'string' ? item : item.id))).size < items.length
+}

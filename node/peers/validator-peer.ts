@@ -1,0 +1,12 @@
+/** Tells which peer is a validator's node. */
+import { remembered } from '../../base/index.ts'
+import type { GenesisValidator } from '../../ledger/index.ts'
+import type { PeerName } from '../../network/index.ts'
+import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
+
+const peersAt = remembered((addresses: readonly string[]) => usableAddresses(addresses).map(peerAt))
+
+/** Whether this is the one peer that nodes dial for the validator. Further ids in its addresses count for nothing. */
+export function isPeerOf({ addresses }: Pick<GenesisValidator, 'addresses'>, peer: PeerName): boolean {
+  return peersAt(addresses).includes(peer)
+}

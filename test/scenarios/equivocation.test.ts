@@ -66,9 +66,9 @@ function nodesOf(network: NodeNetwork): readonly RunningNode[] {
   return [...network.running.values()].map(({ node }) => node)
 }
 
-/** Four validators, the last of which is the liar. */
+/** Four validators, the last of which is the liar. Its messages are fastest, because nodes drop late commits. */
 async function aNetworkWith(...kinds: Parameters<typeof twoTongued>[2]): Promise<NodeNetwork> {
-  const network = aNodeNetwork(4)
+  const network = aNodeNetwork(4, SILENT, ({ from }) => (from === nameOf(LIAR) ? 0 : 1))
   for (const index of HONEST) await network.start(index)
   // Who lies does not stop when it hears its own lies.
   const lastSigned = heedless(network.disks[LIAR]!.lastSigned)

@@ -253,7 +253,7 @@ function peerFrom({ listenAddrs, connection }: IdentifyResult): Peer {
   return { id, addresses: reported.length > 0 ? reported : [withPeer(connection.remoteAddr, id)] }
 }
 
-/** Closes a connection without waiting for the other side. `abort` alone leaves a WebSocket open, because it uses a forbidden close code. */
+/** Closes a connection without waiting for the other side. */
 function hangUp(connection: Connection, reason: string): void {
   const error = new Error(reason)
   for (const stream of connection.streams) stream.abort(error)

@@ -48,6 +48,8 @@ export interface Peers {
    * Asks `enough` peers at a time until there are `enough` credible answers or no peer is left that answers in time.
    */
   ask<T>(question: Question<T> | LongQuestion<T>, enough: number): Promise<Answers<T>>
+  /** Collects the answer of one peer. It waits for its turn, so that the peer need not answer "busy". */
+  collect(peer: PeerName, question: ShortQuestion): Promise<readonly Uint8Array[]>
   /** Connects to this many peers, so that a later question to them does not wait for it. Returns at once and never fails. */
   greet(count: number): void
   /** Never asks this peer again. */
@@ -251,7 +253,7 @@ export function createPeers(
     return () => details.delete(detail)
   }
 
-  return { ask, greet, leaveOut, promptly, doubt }
+  return { ask, collect: collected, greet, leaveOut, promptly, doubt }
 }
 
 /** Sorts the outcomes so far. An answer does not count if its peer was found at fault afterwards. */

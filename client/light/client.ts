@@ -14,9 +14,10 @@ import type { ClientError } from '../error.ts'
 import { HEADS_REMEMBERED, LIGHT_PEERS_MAX, LIGHT_TIMEOUT_MS, READ_PEERS, STALE_AFTER_MS } from '../limits.ts'
 import type { ClientDependencies, ClientOptions } from '../options.ts'
 import { type Answer, type Answers, createPeers, type Peers, type Question, unanswered } from '../peers.ts'
-import { collect, within } from '../request.ts'
+import { within } from '../request.ts'
 import { type LightBlock, type LightHead, type SignedHead, type SignedHeader, signedHead } from './block.ts'
 import { type AskLight, climb, lightBlocksOf, lightQuestion, type Path } from './climb.ts'
+import { findWay } from './find-way.ts'
 import { type Fork, type LightStore, memoryLightStore } from './store.ts'
 import { isExpired, type LightRefusal, type Timing, verifyOwn, verifyStep } from './verify.ts'
 import { type Way, wayTo } from './way.ts'
@@ -93,9 +94,14 @@ export class LightClient {
     return this.#store.newest()
   }
 
-  /** The way from the genesis to a verified head, for receipts. */
+  /** The way from the genesis to a verified head, as far as the store has it. */
   way(head: SignedHead): Way {
     return wayTo(head, this.#store, this.#options.trust)
+  }
+
+  /** A way to a verified head that verifies offline, for receipts and challenges. It may ask peers. */
+  verifiedWay(head: SignedHead): Promise<Result<Way, ClientError>> {
+    return findWay(head, this.way(head), this.#options.trust, this.#peers, (peer) => this.#asks(peer))
   }
 
   /**
@@ -310,7 +316,7 @@ export class LightClient {
     const limited = within(LIGHT_TIMEOUT_MS, signal)
     return async (request) => {
       const question = { ...lightQuestion(request, limited), timeoutMs: undefined }
-      const chunks = await collect(this.#dependencies.transport, peer, question)
+      const chunks = await this.#peers.collect(peer, question)
       this.#count(chunks)
       return chunks
     }

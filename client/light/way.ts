@@ -11,6 +11,7 @@ import {
   certifiedHead,
   genesisTrusted,
   type Keys,
+  type LightBlock,
   lightBlockOf,
   type SignedHead,
   sentLightBlock,
@@ -28,13 +29,22 @@ export interface Way {
 }
 
 /** Builds the way to a verified head from the store. */
-export function wayTo({ header }: SignedHead, store: LightStore, trust: Trust): Way {
+export function wayTo(head: SignedHead, store: LightStore, trust: Trust): Way {
+  const { header } = head
   const ends = store.blocks().filter((block) => isEnd(block) && block.header.height < header.height)
-  const announced = ends.at(-1)?.nextValidators ?? genesisTrusted(trust).validators
-  return {
-    path: ends.map(sentLightBlock),
-    validators: decidesAt(announced, header) ? [] : (store.keysOf(header.validatorsRoot) ?? []),
-  }
+  return wayOver(ends, head, store.keysOf(header.validatorsRoot) ?? [], trust)
+}
+
+/** Builds the way over these blocks to a head whose validators have these keys. */
+export function wayOver(
+  blocks: readonly LightBlock[],
+  { header }: SignedHead,
+  keys: Keys,
+  trust: Trust,
+): Way {
+  const last = blocks.at(-1)
+  const announced = (last === undefined ? genesisTrusted(trust) : trustedFrom(last)).validators
+  return { path: blocks.map(sentLightBlock), validators: decidesAt(announced, header) ? [] : keys }
 }
 
 /** Verifies that the way leads from the genesis to the head. It uses no clock, so no block is too old. */

@@ -165,8 +165,14 @@ function questionAbout(ballot: AnyBallot): Required<BallotQuestion> {
   return { uuid: ballot.uuid, ballotId: ballotId(ballot), credential: ballot.credential }
 }
 
-function provedCast(reader: Reader, ballot: AnyBallot, proved: ProvedBallot): CastBallot | undefined {
-  const receipt = createReceipt(ballot.uuid, proved, reader.light.way(proved.head), reader.trust)
+async function provedCast(
+  reader: Reader,
+  ballot: AnyBallot,
+  proved: ProvedBallot,
+): Promise<CastBallot | undefined> {
+  if (proved.proof.onBoard === undefined) return undefined
+  const way = await reader.light.verifiedWay(proved.head)
+  const receipt = way.ok ? createReceipt(ballot.uuid, proved, way.value, reader.trust) : undefined
   if (receipt === undefined) return undefined
   return { tracker: tracker(ballotId(ballot)), receipt, height: proved.head.header.height }
 }

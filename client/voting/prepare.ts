@@ -16,7 +16,7 @@ import {
 } from '../../election/index.ts'
 import { countingIn, type ElectionRecord, electionOf } from '../../ledger/index.ts'
 import type { CastBallot, CastOptions, PreparedBallot } from '../api.ts'
-import { PsephosError } from '../error.ts'
+import { errorOf, PsephosError } from '../error.ts'
 import { CAST_TIMEOUT_MS, SUBMIT_PEERS_MAX } from '../limits.ts'
 import { noVoteText } from '../questions/exchanges.ts'
 import { existing, type ProvedBallot, readBallot, readElection, requireUuid } from '../reads.ts'
@@ -91,6 +91,8 @@ export async function prepareBallot(
       `this credential is not on the roll of election ${uuid}. Compare it with your letter again: capital and small letters differ. If it is the same, it is for another election`,
     )
   if (countingIn(counting).isStruckOff) throw struckOff()
+  const way = await reader.light.verifiedWay(voter.head)
+  if (!way.ok) throw errorOf(way.error)
   let signed: SignedBallot | undefined
   let use: 'cast' | 'challenged' | undefined
   return {
@@ -107,7 +109,7 @@ export async function prepareBallot(
       use = 'challenged'
       return createChallenge({
         networkId: reader.trust.networkId,
-        certified: certifiedPart(voter, reader.light.way(voter.head), reader.trust),
+        certified: certifiedPart(voter, way.value, reader.trust),
         election,
         ballot: unsigned,
         opening: { answers, randomness },

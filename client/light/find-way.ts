@@ -1,0 +1,42 @@
+/**
+ * Finds a way that verifies offline. The store may lack one, because a peer can lead the client to a head
+ * without the blocks at which the validator set changed. Peers are then asked for a way from the genesis.
+ */
+import { ok, type Result } from '../../base/index.ts'
+import type { PeerName } from '../../network/index.ts'
+import type { ClientError } from '../error.ts'
+import { STORED_ENDS_MAX } from '../limits.ts'
+import { type Peers, type Question, unanswered } from '../peers.ts'
+import type { Trust } from '../types.ts'
+import { genesisTrusted, type SignedHead } from './block.ts'
+import { type AskLight, climb, lightBlocksOf, lightQuestion } from './climb.ts'
+import { verifyWay, type Way, wayOver, withQuorum } from './way.ts'
+
+/** Returns `stored` if it leads from the genesis to the head, and otherwise the way of a peer. */
+export async function findWay(
+  head: SignedHead,
+  stored: Way,
+  trust: Trust,
+  peers: Pick<Peers, 'ask'>,
+  asks: (peer: PeerName) => AskLight,
+): Promise<Result<Way, ClientError>> {
+  const arrives = (way: Way): boolean =>
+    way.path.length <= STORED_ENDS_MAX && verifyWay(way, withQuorum(head, way, trust), trust).ok
+  if (arrives(stored)) return ok(stored)
+  const request = { from: 0, to: head.header.height }
+  const question: Question<Way> = {
+    ...lightQuestion(request),
+    check: async (chunks, peer) => {
+      const answer = lightBlocksOf(chunks, request)
+      const path = answer.ok ? await climb(genesisTrusted(trust), answer.value, asks(peer)) : answer
+      if (!path.ok) return path
+      const way = wayOver(path.value.slice(0, -1), head, path.value.at(-1)!.validators, trust)
+      // The peer has not lied, so it only counts as silent.
+      if (!arrives(way)) throw new Error('shows no way from the genesis that can be verified offline')
+      return ok(way)
+    },
+  }
+  const found = await peers.ask(question, 1)
+  const [first] = found.answers
+  return first === undefined ? { ok: false, error: unanswered(found) } : ok(first.value)
+}

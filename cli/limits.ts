@@ -75,6 +75,8 @@ export const TESTNET_NOTICE_BLOCKS = 10
 export const APPROVAL_NOTICES = 24
 /** Digits of a motion's id that a person must type at least. Among a thousand motions no two share them, unless somebody made them so on purpose. */
 export const MOTION_DIGITS_MIN = 8
+/** Digits of an id that need no confirmation: two motions that share them cost 2^80 hashes. */
+export const SAFE_ID_DIGITS = 40
 export const HEIGHT_MAX = 999_999_999
 /** Milliseconds between two frames of `top`: the block interval of a quiet network. */
 export const TOP_INTERVAL_MS = 1000

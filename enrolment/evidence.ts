@@ -130,7 +130,7 @@ export async function* readEntries(path: string): AsyncGenerator<Kept> {
     throw invalid(path, 'is incomplete or was altered; ask for it again')
 }
 
-/** Returns 128 bits of the hash that the desk has signed, in hexadecimal. It does not verify the signature. */
+/** Returns 160 bits of the hash that the desk has signed, in hexadecimal. It does not verify the signature. */
 export async function fingerprintOf(path: string): Promise<string> {
   const hash = createHash('sha256')
   let waiting = ''
@@ -138,7 +138,7 @@ export async function fingerprintOf(path: string): Promise<string> {
     hash.update(waiting)
     waiting = `${text}\n`
   }
-  return hash.digest('hex').slice(0, 32)
+  return hash.digest('hex').slice(0, 40)
 }
 
 /** Parses the first line of a file, and verifies that a registrar has signed the key of its desk. */

@@ -4,7 +4,7 @@ import type { EvidenceHead } from './evidence.ts'
 import { QUOTE_LENGTH_MAX } from './limits.ts'
 
 /** Number of hexadecimal digits of a key that follow a doubtful name. */
-const KEY_DIGITS = 16
+const KEY_DIGITS = 32
 
 /** Makes a text from a desk's file fit for a report: one short line without control characters. */
 export function quoted(text: string): string {

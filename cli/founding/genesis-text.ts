@@ -32,7 +32,7 @@ export function membersText(genesis: Genesis): string {
     table([
       ['validator', 'key', 'address'],
       ...validators.flatMap(({ name, publicKey, addresses }) => [
-        [name, toHex(publicKey).slice(0, 16), addresses[0] ?? 'none'],
+        [name, toHex(publicKey).slice(0, 32), addresses[0] ?? 'none'],
         ...addresses.slice(1).map((address) => ['', '', address]),
       ]),
     ]),

@@ -38,9 +38,12 @@ export function defineGovernance(program: Command): void {
     .command('approve')
     .network()
     .description('approve what another validator has proposed, with the key of the validator in --home')
-    .argument('<id>', 'the id of the motion, as `governance list` shows it, or its first digits')
+    .argument(
+      '<id>',
+      'the id from `governance list`; with fewer than 40 of its digits, you are asked to confirm',
+    )
     .timeout()
-    .examples('psephos governance approve 3f9a61c2d07b --home ./node')
+    .examples('psephos governance approve ID --home ./node')
     .runs(async () => (await import('./governance.ts')).runGovernanceApprove)
 }
 
@@ -118,7 +121,7 @@ How an institution joins a running network (docs/operating.md has the details):
      compare the keys by telephone, and approve.
        $ psephos governance propose join card.json --home ./city
        $ psephos governance list --home ./university
-       $ psephos governance approve 3f9a61c2d07b --home ./university
+       $ psephos governance approve ID --home ./university
   3. Its node accepts by itself once it has caught up. It is a validator from
      the decided height on.
 
@@ -156,7 +159,7 @@ How four institutions upgrade the protocol of their network without stopping it:
   3. The others look at the proposal and approve it. It is decided once three of
      the four have approved.
        $ psephos governance list --home ./node
-       $ psephos governance approve 3f9a61c2d07b --home ./node
+       $ psephos governance approve ID --home ./node
   4. From that height on, all nodes use the new version, beginning with the same
      block.
 

@@ -29,9 +29,6 @@ export async function readCouncil({ client, trust }: Connection): Promise<Counci
   return { read, genesis: certifiedGenesis(trust.genesis, read), convictions }
 }
 
-/** Digits of an id in texts: more than a command needs, and few enough to read aloud. */
-export const SHORT_ID = 12
-
 export function councilJson(council: Council): object {
   const { height, keys, governance } = council.read
   const { version, upgrade, motions } = governance
@@ -160,7 +157,7 @@ function reasonText(changes: readonly OfficeChange[], { convictions }: Council):
     changes.some(({ leaving }) => leaving !== undefined && equalBytes(leaving, validator)),
   )
   if (conviction === undefined) return ''
-  const evidence = toHex(conviction.evidence).slice(0, SHORT_ID)
+  const evidence = toHex(conviction.evidence)
   return ` (the old key contradicted itself at height ${conviction.slot.height}: evidence ${evidence})`
 }
 
@@ -193,7 +190,7 @@ function waitingText(
   return [
     `Proposed: ${measure}, from height ${from} on, ${inTime(from, council)}.`,
     `${missing === 1 ? 'One more validator has' : `${missing} more validators have`} to approve it, up to height ${until}, ${inTime(until, council)}:`,
-    `  psephos governance approve ${id.slice(0, SHORT_ID)} --home DIR`,
+    `  psephos governance approve ${id} --home DIR`,
   ].join('\n')
 }
 
@@ -238,18 +235,26 @@ function convictedText(convicted: ReturnType<typeof convictedView>): string {
   ].join('\n')
 }
 
-function motionText(motion: OpenMotion, council: Council): string {
-  const { id, measure, from, until, approved, missing } = motionView(motion, council)
-  const changes = motion.measure.kind === 'offices' ? motion.measure.changes : []
+/** Describes all that an approval of the motion agrees to. */
+export function proposalLines({ measure }: OpenMotion, council: Council): readonly string[] {
+  const changes = measure.kind === 'offices' ? measure.changes : []
   const keys = changes.flatMap(({ office, joining }) =>
     joining === undefined ? [] : [`  key of ${joining.name} as ${office}: ${toHex(joining.publicKey)}`],
   )
+  return [
+    `${measureText(measure, council)}, from height ${measure.from} on`,
+    ...keys,
+    ...addressLines(measure).map((line) => `  ${line}`),
+  ]
+}
+
+function motionText(motion: OpenMotion, council: Council): string {
+  const { id, until, approved, missing } = motionView(motion, council)
   const needed = quorum(council.read.keys.length) - approved.length
   return [
-    `${measure}, from height ${from} on`,
-    ...keys,
-    ...addressLines(motion.measure).map((line) => `  ${line}`),
+    ...proposalLines(motion, council),
     `  approved by ${listText(approved)}; ${needed} more needed of ${listText(missing)}`,
-    `  up to height ${until}, ${inTime(until, council)}: psephos governance approve ${id.slice(0, SHORT_ID)} --home DIR`,
+    `  up to height ${until}, ${inTime(until, council)}:`,
+    `  psephos governance approve ${id} --home DIR`,
   ].join('\n')
 }

@@ -13,9 +13,10 @@ import type { Pen } from '../../office/offices.ts'
 import { lookUntil, send } from '../../office/transact.ts'
 import type { Context } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'
-import { MOTION_DIGITS_MIN } from '../limits.ts'
+import { MOTION_DIGITS_MIN, SAFE_ID_DIGITS } from '../limits.ts'
 import { addressLines, requireUsableAddresses } from './addresses.ts'
 import { type Council, councilJson, councilText, outcomeText, readCouncil } from './decisions.ts'
+import { noteListed, requireMeant } from './short-id.ts'
 
 export interface DecideOptions extends NetworkOptions {
   readonly timeout: number
@@ -24,6 +25,7 @@ export interface DecideOptions extends NetworkOptions {
 export async function runGovernanceList(options: NetworkOptions, context: Context): Promise<void> {
   await withNetwork(options, context, async (connection) => {
     const council = await readCouncil(connection)
+    if (options.home !== undefined) await noteListed(options.home, council.read.governance.motions)
     context.say(councilText(council))
     context.end({ ok: true, ...councilJson(council) })
   })
@@ -46,7 +48,7 @@ export async function runGovernanceApprove(
     throw usageError(
       `give the id of a motion, or its first digits: ${MOTION_DIGITS_MIN} to 64 lower-case hexadecimal digits, as in psephos governance list`,
     )
-  await withValidator(options, context, async (connection, validator, { genesis }) => {
+  await withValidator(options, context, async (connection, validator, council) => {
     const isNamed = (motion: OpenMotion): boolean => toHex(motion.id).startsWith(id)
     const { decisions, motions } = await lookUntil(
       async () => orFail(await connection.client.governance()).governance,
@@ -60,8 +62,9 @@ export async function runGovernanceApprove(
       )
     if (others.length > 0)
       throw new OfficeError('unknown-motion', `the ids of several motions begin with ${id}; give more digits`)
-    requireUsableAddresses(found.measure, genesis.at(Number.POSITIVE_INFINITY))
-    for (const line of addressLines(found.measure)) context.progress(line)
+    requireUsableAddresses(found.measure, council.genesis.at(Number.POSITIVE_INFINITY))
+    if (id.length < SAFE_ID_DIGITS) await requireMeant(id, found, options.home!, council, context)
+    else for (const line of addressLines(found.measure)) context.progress(line)
     const unsigned = { kind: 'approval', validator: validator.publicKey, motion: found.id } as const
     const approval = signTransaction(connection.trust.networkId, unsigned, validator.privateKey)
     await decide(connection, approval, { ...found, decisions }, options, context)

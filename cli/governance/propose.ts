@@ -16,7 +16,6 @@ import { checkAge } from '../../office/founding/founding.ts'
 import type { Context } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { requireUsableAddresses } from './addresses.ts'
-import { SHORT_ID } from './decisions.ts'
 import { type DecideOptions, decide, withValidator } from './governance.ts'
 import { type Intent, type IntentRefusal, joiningOf, leavingOf, parameterOf, scheduled } from './intent.ts'
 
@@ -92,7 +91,7 @@ async function propose(
 function requireNew(measure: Measure, motions: readonly OpenMotion[]): void {
   const same = motions.find((open) => isSame({ ...open.measure, from: 0 }, { ...measure, from: 0 }))
   if (same === undefined) return
-  const id = toHex(same.id).slice(0, SHORT_ID)
+  const id = toHex(same.id)
   throw new OfficeError(
     'motion-exists',
     `this is already proposed, from height ${same.measure.from} on; approve it with psephos governance approve ${id}, or propose another height with --at`,

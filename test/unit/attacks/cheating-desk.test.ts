@@ -294,7 +294,7 @@ describe('the entries of the desks', () => {
     const names = Object.fromEntries(KEYS.map((key, i) => [key, DESKS[i]!]))
     for (const [head, blamed] of [
       [{ names }, 'Sparta'],
-      [{}, `Athens (key ${KEYS[2]!.slice(0, 16)})`],
+      [{}, `Athens (key ${KEYS[2]!.slice(0, 32)})`],
     ] as const) {
       const { faults } = await merge((desk) =>
         desk === 'Sparta' ? { entries: [], head: { registrar: 'Athens' } } : { entries, head },

@@ -133,7 +133,7 @@ describe('psephos governance', () => {
         proposed.stdout,
         /^Proposed: protocol version 2, from height 500 on, in 498 blocks, 8 min at most\.\n2 more validators have to approve it, up to height 490, /,
       )
-      assert.ok(proposed.stdout.includes(`psephos governance approve ${id.slice(0, 12)} --home DIR`))
+      assert.ok(proposed.stdout.includes(`psephos governance approve ${id} --home DIR`))
 
       const approved = await run('validator 2', 'approve', id.slice(0, 8))
       assert.match(approved.stdout, /One more validator has to approve it/, approved.stderr)
@@ -272,7 +272,7 @@ describe('psephos governance', () => {
       assert.ok(list.stdout.includes(`transaction ${id} in block 2.`))
       assert.match(list.stdout, /psephos governance propose leave "validator 4" --home DIR/)
       const proposed = await run('validator 1', 'propose', 'leave', 'validator 4')
-      const reason = `(the old key contradicted itself at height 7: evidence ${id.slice(0, 12)})`
+      const reason = `(the old key contradicted itself at height 7: evidence ${id})`
       assert.ok(
         proposed.stdout.startsWith(`Proposed: validator 4 leaves as validator ${reason}, from height`),
       )

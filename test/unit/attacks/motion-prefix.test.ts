@@ -1,0 +1,92 @@
+/** A validator shows a harmless motion, lets it expire, and makes another whose id begins alike. */
+import { strict as assert } from 'node:assert'
+import { join } from 'node:path'
+import { toHex } from '../../../base/index.ts'
+import type { Terminal } from '../../../cli/context.ts'
+import { checkTransaction, genesisFile, governance, transactionId } from '../../../ledger/index.ts'
+import { createHome } from '../../../node/index.ts'
+import { viewOf } from '../../support/certified-peers.ts'
+import { aChange, aMotionFor } from '../../support/governance-builders.ts'
+import { extend, privateKeyOf } from '../../support/ledger-builders.ts'
+import { aNewestChain } from '../../support/newest-chain.ts'
+import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { peersOfCommands } from '../../support/web-peers.ts'
+import { aPerson, type CommandRun, runCommand } from '../cli/command-line.ts'
+
+interface Town {
+  /** The id of the harmless motion. */
+  readonly id: string
+  swap(): void
+  approvals(): number
+  run(args: readonly string[], terminal?: Terminal): Promise<CommandRun>
+}
+
+function inTown(use: (town: Town) => Promise<void>): Promise<void> {
+  const chain = aNewestChain({ validators: 4, noticeBlocks: 10 })
+  extend(chain, [])
+  // A search found these numbers.
+  const values = { heartbeatMs: 1006, roundTimeoutMs: 3307 }
+  const harmless = aMotionFor(chain, 'validator 4', { kind: 'parameters', from: 20, values })
+  const changes = [1, 2].map((n) =>
+    aChange('registrar', { leaving: `registrar ${n}`, joining: `puppet ${n}` }),
+  )
+  const hostile = aMotionFor(chain, 'validator 4', { kind: 'offices', from: 111_859, changes })
+  const id = toHex(transactionId(harmless))
+  assert.ok(toHex(transactionId(hostile)).startsWith(id.slice(0, 8)))
+  extend(chain, [harmless])
+  return inTemporaryDirectory(async (directory) => {
+    const home = join(directory, 'home')
+    await createHome(home, {
+      genesisFile: genesisFile(chain.genesis),
+      settings: { name: 'validator 1', listen: ['/ip4/127.0.0.1/tcp/0'], peers: [], logLevel: 'info' },
+      keys: { network: privateKeyOf('network'), validator: privateKeyOf('validator 1') },
+    })
+    const peers = await peersOfCommands(chain.networkId, () => viewOf(chain), {
+      submit: (batch) =>
+        batch.map((one) => {
+          if (checkTransaction(chain.state, one, chain.state.head.time + 1).ok) extend(chain, [one])
+          return { code: 'accepted', detail: '' }
+        }),
+    })
+    await use({
+      id,
+      swap: () => {
+        while (chain.state.head.height < 11) extend(chain, [])
+        extend(chain, [hostile])
+      },
+      approvals: () => governance(chain.state).motions[0]!.approvals.length,
+      run: (args, terminal) =>
+        runCommand(['governance', ...args, '--home', home, ...peers.options], '', terminal),
+    }).finally(() => peers.stop())
+  })
+}
+
+describe('two motions whose ids begin alike', () => {
+  it('are listed with whole ids, and a script cannot approve the second after the first was listed', () =>
+    inTown(async ({ id, swap, approvals, run }) => {
+      const list = await run(['list'])
+      swap()
+      const refused = await run(['approve', id.slice(0, 8)])
+      assert.equal(approvals(), 1)
+      assert.match(refused.stderr, /unknown-motion: .* has listed another motion/)
+      assert.ok(list.stdout.includes(`approve ${id} --home`))
+    }))
+
+  it('are not mistaken at a terminal, where a short id shows the measure and needs a yes', () =>
+    inTown(async ({ id, swap, approvals, run }) => {
+      swap()
+      const refused = await run(['approve', id.slice(0, 8)], aPerson(''))
+      assert.equal(approvals(), 1)
+      assert.match(refused.stdout, /puppet 1 takes the place of registrar 1/)
+      await run(['approve', id.slice(0, 8)], aPerson('yes'))
+      assert.equal(approvals(), 2)
+    }))
+
+  it('do not stop a script that gives a short id of the motion that it has listed', () =>
+    inTown(async ({ id, approvals, run }) => {
+      await run(['list'])
+      const approved = await run(['approve', id.slice(0, 12)])
+      assert.equal(approvals(), 2)
+      assert.match(approved.stderr, /give the whole id/)
+    }))
+})

@@ -76,7 +76,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   let host = ''
   server.addHook('onRequest', async (request, reply) => {
     reply.headers(HEADERS)
-    const isOpening = /^\/(?:\?|$)/.test(request.url)
+    const isOpening = request.method === 'GET' && /^\/(?:\?|$)/.test(request.url)
     const isFor = isForHost(request.headers, host)
     // Refuse others before their form is read.
     if (!isFor || !(isOpening || isAllowed(session, request, host))) await locked(request, reply)

@@ -12,6 +12,7 @@ import {
   MAX_CONNECTIONS,
   MAX_HEADER_BYTES,
   MAX_HOST_CONNECTIONS,
+  MAX_PIPELINED_REQUESTS,
   REQUEST_TIMEOUT_MS,
   SILENCE_MS,
 } from './limits.ts'
@@ -57,10 +58,11 @@ export async function listen(
   limits: ConnectionLimits = LIMITS,
 ): Promise<Listener> {
   const { host, port } = parseHttpListen(place)!
+  const inOrder = oneAtATime(handler)
   const tls =
     certificate &&
-    createTlsServer({ ...limits, ...pemOf(certificate), handshakeTimeout: HEADERS_TIMEOUT_MS }, handler)
-  const server: Server = tls ?? createServer(limits, handler)
+    createTlsServer({ ...limits, ...pemOf(certificate), handshakeTimeout: HEADERS_TIMEOUT_MS }, inOrder)
+  const server: Server = tls ?? createServer(limits, inOrder)
   server.maxConnections = MAX_CONNECTIONS
   server.timeout = limits.silenceMs
   const connections = countConnections(server)
@@ -77,6 +79,26 @@ export async function listen(
       server.closeAllConnections()
       await closed
     },
+  }
+}
+
+/**
+ * Begins a pipelined request only when those before it are answered. On Node.js 20, a response that still waits gets no
+ * `close` when its connection ends, so its handler would keep its place in a line for good.
+ */
+function oneAtATime(handler: RequestListener): RequestListener {
+  const waiting = new WeakMap<Socket, number>()
+  return (request, response) => {
+    if (response.socket !== null) return handler(request, response)
+    const { socket } = request
+    const count = (waiting.get(socket) ?? 0) + 1
+    if (count > MAX_PIPELINED_REQUESTS) return void socket.destroy()
+    waiting.set(socket, count)
+    response.once('socket', () => {
+      waiting.set(socket, waiting.get(socket)! - 1)
+      // Node.js is still handing over the socket.
+      queueMicrotask(() => socket.destroyed || handler(request, response))
+    })
   }
 }
 

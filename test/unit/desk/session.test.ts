@@ -25,6 +25,7 @@ describe('the desk', () => {
         (await ask(url, headers, method)).status
       assert.equal(await statusOf({ cookie }), 200)
       assert.equal(await statusOf({}), 403)
+      assert.equal((await ask(`http://${host}/`, {}, 'POST')).status, 403)
       assert.equal(await statusOf({ cookie: 'psephos-desk=wrong' }), 403)
       assert.equal(await statusOf({ cookie, host: 'town.example' }), 403)
       assert.equal(await statusOf({ cookie, host: host.replace('127.0.0.1', 'localhost') }), 403)

@@ -1,7 +1,8 @@
 /** The limits of connections: half requests, silent clients and slow readers do not stay. */
 import { strict as assert } from 'node:assert'
+import { once } from 'node:events'
 import { createConnection } from 'node:net'
-import { KEEP_ALIVE_MS, MAX_HEADER_BYTES } from '../../../web/limits.ts'
+import { KEEP_ALIVE_MS, MAX_HEADER_BYTES, MAX_PIPELINED_REQUESTS } from '../../../web/limits.ts'
 import { type Listener, listen } from '../../../web/listener.ts'
 
 const LIMITS = {
@@ -43,5 +44,29 @@ describe('a connection to the pages', () => {
     while (listener.connections() === 0) await new Promise((resolve) => setTimeout(resolve, 5))
     while (listener.connections() > 0) await new Promise((resolve) => setTimeout(resolve, 5))
     socket.destroy()
+  })
+})
+
+describe('pipelined requests', () => {
+  /** Sends requests at once to a server that answers the first `answered` ones. Returns the paths that were handled. */
+  async function handledOf(count: number, answered: number): Promise<readonly string[]> {
+    const handled: string[] = []
+    const listener = await listen('127.0.0.1:0', undefined, ({ url = '' }, response) => {
+      if (handled.push(url) <= answered) setImmediate(() => response.end())
+      else setImmediate(() => response.destroy())
+    })
+    const socket = createConnection({ host: '127.0.0.1', port: listener.port })
+    socket.write(Array.from({ length: count }, (_, i) => `GET /${i} HTTP/1.1\r\nhost: a\r\n\r\n`).join(''))
+    await once(socket.resume(), 'close').catch(() => {})
+    await listener.close()
+    return handled
+  }
+
+  it('are handled one by one, and not after their connection has ended', async () => {
+    assert.deepEqual(await handledOf(1 + MAX_PIPELINED_REQUESTS, 2), ['/0', '/1', '/2'])
+  })
+
+  it('end their connection if too many wait', async () => {
+    assert.deepEqual(await handledOf(2 + MAX_PIPELINED_REQUESTS, 2), ['/0'])
   })
 })

@@ -12,8 +12,9 @@ import { actions, button, form, hidden, passphraseField } from '../frame/parts.t
 import { workReport } from '../frame/working.ts'
 import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
-import { heldExchanges } from '../tasks/enrolment.ts'
+import { heldExchanges, livingExchanges } from '../tasks/enrolment.ts'
 import { tasksOf } from '../tasks/index.ts'
+import { countedIn } from './counted.ts'
 import { signOnce } from './signing.ts'
 
 export const exchangedPage: Page = {
@@ -22,7 +23,7 @@ export const exchangedPage: Page = {
   take,
 }
 
-function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Screen {
+async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
   const { texts } = visit
   const { uuid, situation } = election
   const t = texts.enrolment
@@ -40,7 +41,7 @@ function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}
   const sign = hasEmptyExchange(election) ? button(t.signWithout, 'without') : button(t.sign)
   return {
     ...common,
-    body: html`${report}<p>${t.exchangedStory}</p>${sizesOf(visit, election)}${election.custody}
+    body: html`${report}<p>${t.exchangedStory}</p>${sizesOf(visit, election)}${await lostHtml(visit, election)}${election.custody}
 ${form(
   'exchanged',
   html`${hidden('election', uuid)}${passphraseField(texts, 'registrar', mistakes)}${actions(sign)}`,
@@ -50,7 +51,7 @@ ${form(
 
 /** The tickets and ballots of each exchange, with a warning if there are fewer ballots. */
 function sizesOf({ texts: { enrolment: t } }: Visit, { situation }: ElectionVisit): Html {
-  const records = heldExchanges(situation).map(({ record }) => record)
+  const records = livingExchanges(situation).map(({ record }) => record)
   const lines = records.map(({ draft, roll, voted }) => {
     const weight = Number(exchangeIn(draft.questions)!.weight)
     return html`<li>${t.exchangeSizes(weight, roll?.voters ?? 0, voted)}</li>`
@@ -59,8 +60,24 @@ function sizesOf({ texts: { enrolment: t } }: Visit, { situation }: ElectionVisi
   return html`<ul>${lines}</ul>${isShort ? html`<p class="panel">${t.notAllExchanged}</p>` : undefined}`
 }
 
+/** Names the groups whose exchanges were abandoned, with the number of people who had enrolled for them. */
+async function lostHtml({ texts }: Visit, { folder, situation }: ElectionVisit): Promise<readonly Html[]> {
+  const rolls = (await countedIn(folder))?.rolls ?? []
+  const records = (situation.exchanges ?? []).map(({ record }) => record)
+  const lost = heldExchanges(situation).filter(({ record }) => record.phase === 'abandoned')
+  return lost.map(({ record }) => {
+    const { weight, group } = exchangeIn(record.draft.questions)!
+    const sizes = records.flatMap(({ draft, roll }) => {
+      const stated = exchangeIn(draft.questions)
+      if (stated?.weight !== weight || stated.group !== group) return []
+      return roll?.voters ?? rolls.find((one) => one.election === draft.uuid)?.voters ?? 0
+    })
+    return html`<p class="panel">${texts.enrolment.exchangeLost(Number(weight), Math.max(...sizes))}</p>`
+  })
+}
+
 function hasEmptyExchange({ situation }: ElectionVisit): boolean {
-  return heldExchanges(situation).some(({ record }) => record.voted === 0)
+  return heldExchanges(situation).some(({ record }) => record.voted === 0 || record.phase === 'abandoned')
 }
 
 async function take(visit: Visit, sent: Form): Promise<Answer> {
@@ -81,7 +98,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
       await rm(out, { recursive: true, force: true })
       const { voters } = journal
       const list = voters && { ...voters.options, voters: join(folder.path, voters.file) }
-      // The task waits for all exchanges with voters, and the clerk has agreed to those without ballots.
+      // The task waits for all living exchanges with voters, and the clerk has agreed to go on without the others.
       const options = { ...town!.options, ...list, out, withoutAbandoned: true }
       const { file } = await writeExchangedRoll(uuid, options, person)
       await signOnce(visit, uuid, file, person)

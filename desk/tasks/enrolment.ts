@@ -35,6 +35,14 @@ export function heldExchanges({
   })
 }
 
+/**
+ * Returns the held exchanges that are not abandoned. The others do not stop the election: one helper of a cheating desk
+ * can be the only voter of a group. The clerk is told of them before signing.
+ */
+export function livingExchanges(situation: Situation): readonly ElectionWithCeremony[] {
+  return heldExchanges(situation).filter(({ record }) => record.phase !== 'abandoned')
+}
+
 /** The elections whose rolls follow from the enrolment: the exchanges that are held, or the election itself. */
 export function enrolledIn(situation: Situation): readonly ElectionRecord[] {
   const held = heldExchanges(situation).map(({ record }) => record)
@@ -86,19 +94,19 @@ const enrolment: Rule = (situation) => {
     roll === undefined && rolls.filter(({ signers }) => signers.length > 0).length > 1
   if (enrolledIn(situation).some(isSplit)) return todo('enrolment')
   const held = heldExchanges(situation)
-  return signing('enrolment', situation, held.length === 0 ? [election] : held)
+  const living = livingExchanges(situation)
+  if (held.length === 0) return signing('enrolment', situation, [election])
+  return signing('enrolment', situation, living.length === 0 ? held : living)
 }
 
 /** The enrolment desks and the trustees do it by themselves. */
 const exchange: Rule = (situation) => {
-  const held = heldExchanges(situation)
-  if (held.length === 0) return undefined
-  if (held.some(({ record }) => record.phase === 'draft')) return blocked('exchange', 'not-enrolled')
-  const waiting = held.find(({ record }) => record.phase !== 'tallied')
+  if (heldExchanges(situation).length === 0) return undefined
+  const living = livingExchanges(situation)
+  if (living.length === 0) return blocked('exchange', 'exchange-abandoned')
+  if (living.some(({ record }) => record.phase === 'draft')) return blocked('exchange', 'not-enrolled')
+  const waiting = living.find(({ record }) => record.phase !== 'tallied')
   if (waiting === undefined) return done('exchange')
-  // Its reserve is abandoned, too, or there was none.
-  if (held.some(({ record }) => record.phase === 'abandoned'))
-    return blocked('exchange', 'exchange-abandoned')
   const { phase, draft } = waiting.record
   const isOver = phase !== 'frozen' && phase !== 'open'
   const names = isOver ? missingNames(waiting) : []
@@ -112,7 +120,9 @@ const exchanged: Rule = (situation) => {
   const { election } = situation
   if (held.length === 0 || election === undefined || !isRegistrar(situation)) return undefined
   if (election.record.roll !== undefined) return done('exchanged')
-  if (held.some(({ record }) => record.phase !== 'tallied')) return blocked('exchanged', 'not-exchanged')
+  const living = livingExchanges(situation)
+  if (living.length === 0 || living.some(({ record }) => record.phase !== 'tallied'))
+    return blocked('exchanged', 'not-exchanged')
   return signing('exchanged', situation, [election])
 }
 

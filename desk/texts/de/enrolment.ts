@@ -113,6 +113,9 @@ export const ENROLMENT: Texts['enrolment'] = {
   notAllExchanged:
     'Einige Codes wurden nicht ausgetauscht. Diese Personen können nicht online wählen. ' +
     'Klären Sie den Grund, bevor Sie unterschreiben.',
+  exchangeLost: (weight, enrolled) =>
+    'Ein Austausch wurde abgebrochen. Seine Wählenden können nicht online wählen. Klären Sie vor dem Unterschreiben, warum. ' +
+    `Stimmen je Person: ${weight}. Angemeldete Personen: ${enrolled}.`,
   signWithout: 'Ohne diese Personen unterschreiben',
   exchangeUntil: (time) => `Ende des Austauschs: ${time}.`,
 }

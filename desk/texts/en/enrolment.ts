@@ -105,6 +105,9 @@ export const ENROLMENT = {
     `Votes per voter: ${weight}. Codes on the list: ${tickets}. Codes exchanged: ${ballots}.`,
   notAllExchanged:
     'Some codes were not exchanged. These voters cannot vote online. Find out why before you sign.',
+  exchangeLost: (weight: number, enrolled: number): string =>
+    'An exchange was abandoned. Its voters cannot vote online. Find out why before you sign. ' +
+    `Votes per voter: ${weight}. Voters who had enrolled: ${enrolled}.`,
   signWithout: 'Sign without these voters',
   exchangeUntil: (time: string): string => `It ends on ${time}.`,
 }

@@ -110,6 +110,9 @@ export const ENROLMENT: Texts['enrolment'] = {
   notAllExchanged:
     'Algunos códigos no se intercambiaron. Estos votantes no pueden votar por internet. ' +
     'Averigüe el motivo antes de firmar.',
+  exchangeLost: (weight, enrolled) =>
+    'Se abandonó un intercambio. Sus votantes no pueden votar en línea. Averigüe por qué antes de firmar. ' +
+    `Votos por votante: ${weight}. Votantes inscritos: ${enrolled}.`,
   signWithout: 'Firmar sin estos votantes',
   exchangeUntil: (time) => `El intercambio termina: ${time}.`,
 }

@@ -112,6 +112,9 @@ export const ENROLMENT: Texts['enrolment'] = {
   notAllExchanged:
     'Certains codes n’ont pas été échangés. Ces électeurs ne peuvent pas voter en ligne. ' +
     'Cherchez pourquoi avant de signer.',
+  exchangeLost: (weight, enrolled) =>
+    'Un échange a été abandonné. Ses électeurs ne peuvent pas voter en ligne. Cherchez pourquoi avant de signer. ' +
+    `Voix par électeur : ${weight}. Électeurs inscrits : ${enrolled}.`,
   signWithout: 'Signer sans ces électeurs',
   exchangeUntil: (time) => `Fin de l’échange : ${time}.`,
 }

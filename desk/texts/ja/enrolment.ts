@@ -103,6 +103,10 @@ export const ENROLMENT: Texts['enrolment'] = {
     `1人あたりの票数：${weight}。名簿のコード：${tickets}。交換されたコード：${ballots}。`,
   notAllExchanged:
     '交換されなかったコードがあります。その有権者はオンラインで投票できません。署名する前に理由を確認してください。',
+  exchangeLost: (weight, enrolled) =>
+    '交換が中止されました。その有権者はオンラインで投票できません。署名の前に理由を確認してください。' +
+    '' +
+    `1人あたりの票数：${weight}。登録済みの人数：${enrolled}。`,
   signWithout: 'この有権者を除いて署名する',
   exchangeUntil: (time) => `交換の終了：${time}。`,
 }

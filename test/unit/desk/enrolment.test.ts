@@ -1,6 +1,7 @@
 /** Elections whose voters log in, at the desk of a clerk who is administrator and registrar. */
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../base/index.ts'
+import { heldExchanges } from '../../../desk/tasks/enrolment.ts'
 import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../desk/tasks/index.ts'
 import { exchangeIn } from '../../../election/any/index.ts'
 import { type ElectionDraft, electionCeremony, elections, preparedElection } from '../../../ledger/index.ts'
@@ -265,7 +266,7 @@ describe('the tasks of an election with an exchange', () => {
     assert.equal(recordOf(chain, other!.uuid).phase, 'abandoned')
     assert.deepEqual(tasks({ exchangesWithVoters }), ['enrolment: done', 'exchange: awaited 0'])
     const all = { exchangesWithVoters: drafts.map(({ uuid }) => uuid) }
-    assert.equal(tasks(all)[1], 'exchange: blocked exchange-abandoned')
+    assert.deepEqual(tasks(all), ['enrolment: done', 'exchange: awaited 0'])
   })
 
   it('do not pass over a group whose voters have no ticket for its abandoned reserve', () => {
@@ -279,6 +280,14 @@ describe('the tasks of an election with an exchange', () => {
     extend(chain, [...chunks, ...signatures])
     extend(chain, [], drafts[2]!.opensAt)
     const exchangesWithVoters = [drafts[0]!.uuid, drafts[1]!.uuid]
-    assert.equal(linesOf(chain, { exchangesWithVoters }, drafts)[4], 'exchange: blocked exchange-abandoned')
+    const exchanges = drafts.map(({ uuid }) => ({
+      record: recordOf(chain, uuid),
+      ceremony: electionCeremony(chain.state, uuid)!,
+    }))
+    const held = heldExchanges({ exchanges, files: { exchangesWithVoters } } as unknown as Situation)
+    assert.deepEqual(
+      held.map(({ record }) => record.draft.uuid),
+      [drafts[0]!.uuid, drafts[2]!.uuid],
+    )
   })
 })

@@ -3,7 +3,7 @@
  * missing. The other registrars need only the public parts: the register and the roll.
  */
 import { join } from 'node:path'
-import { listText } from '../base/index.ts'
+import { listText, toHex } from '../base/index.ts'
 import { type Exchange, isReserveOf } from '../election/any/index.ts'
 import { isUuid, type RollEntry } from '../election/index.ts'
 import { exists } from '../node/home/home.ts'
@@ -74,7 +74,32 @@ export async function readLetters(
     letters.push({ election, people: holders, unnamed: [] })
   }
   requireNamedReserves(letters, exchanges)
+  requireNewKeys(letters, rolls)
   return letters
+}
+
+/** An enrolment desk sees all tickets. With one of them in a letter, its owner would be struck off in another's place. */
+function requireNewKeys(
+  letters: readonly LetterRoll[],
+  rolls: ReadonlyMap<string, readonly Enrollee[]>,
+): void {
+  const owners = new Map<string, Listed>()
+  for (const { person, credential } of [...rolls.values()].flat()) owners.set(toHex(credential), person)
+  const requireFree = (election: string, credential: Uint8Array): void => {
+    const owner = owners.get(toHex(credential))
+    if (owner !== undefined)
+      throw new OfficeError(
+        'letters-invalid',
+        `a letter for ${election} has the key of another voter, "${owner.name}"; ask for new letters`,
+      )
+  }
+  for (const { election, unnamed } of letters)
+    for (const { credential } of unnamed) requireFree(election, credential)
+  for (const { election, people } of letters)
+    for (const { person, credential } of people) {
+      if (owners.get(toHex(credential)) !== person) requireFree(election, credential)
+      owners.set(toHex(credential), person)
+    }
 }
 
 function holderProblem(

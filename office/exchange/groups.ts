@@ -3,7 +3,8 @@
  * groups. An exchange and its reserve are one group.
  *
  * The people of another exchange are known from its register, if that is given, or from the time when this registrar
- * signed its roll. The folder `KEY.people` has a file for each such roll, with an HMAC under the key for each person.
+ * signed its roll. The folder `KEY.people` has a file for each such roll, with an HMAC under the key for each person,
+ * and a file with its tickets.
  * Its file `compared` has a line for each set of rolls in which this registrar found no person twice.
  *
  * Only an accepted roll makes an exchange known: a roll that is only published can still be replaced.
@@ -40,6 +41,8 @@ export interface Holders {
   readonly hash: Uint8Array
   readonly exchange: Exchange
   readonly people: readonly Voter[]
+  /** The tickets of the roll in hexadecimal. */
+  readonly tickets: readonly string[]
 }
 
 type Register = readonly Registered[]
@@ -78,7 +81,13 @@ export function splitRegisters(
     if (owners.length === 0 || equalBytes(hash, ownHash)) own.push(register)
     for (const exchange of owners) {
       const { voters: people } = comparePeople(entries, register, list, exchange)
-      given.push({ uuid: exchange.read.record.draft.uuid, hash, exchange, people })
+      given.push({
+        uuid: exchange.read.record.draft.uuid,
+        hash,
+        exchange,
+        people,
+        tickets: tickets.map(toHex),
+      })
     }
   }
   return { own, given }
@@ -112,13 +121,14 @@ function markOf({ pen }: Signer, { election }: Exchange, voter: Voter): string {
 /** Notes who has a ticket of this roll, and the rolls `compared`, unless the folder of the key is read-only. */
 export async function noteHolders(
   signer: Signer,
-  { uuid, hash, exchange, people }: Holders,
+  { uuid, hash, exchange, people, tickets }: Holders,
   compared: readonly string[],
 ): Promise<void> {
   if (!(await canNote(signer.key))) return
   await makePrivateDirectory(`${signer.key}.people`)
   const marks = people.map((voter) => markOf(signer, exchange, voter)).sort()
   await replaceFile(notePath(signer, uuid, hash), marks.join('\n'), 0o600)
+  await replaceFile(`${notePath(signer, uuid, hash)}.tickets`, tickets.join('\n'), 0o600)
   if (compared.length < 2) return
   const lines = new Set([...(await comparedLines(signer.key)), compared.join(' ')])
   await replaceFile(comparedPath(signer.key), [...lines].join('\n'), 0o600)
@@ -140,7 +150,9 @@ async function notedHolders(
       voters ??= new Map(list.map((voter) => [markOf(signer, exchange, voter), voter]))
       const marks = (await readText(path, ROLL_BYTES_MAX)).split('\n')
       const people = marks.flatMap((mark) => voters?.get(mark) ?? [])
-      noted.push({ uuid, hash, exchange, people, isWhole: people.length === marks.length })
+      const hasTickets = await exists(`${path}.tickets`)
+      const tickets = hasTickets ? (await readText(`${path}.tickets`, ROLL_BYTES_MAX)).split('\n') : []
+      noted.push({ uuid, hash, exchange, people, tickets, isWhole: people.length === marks.length })
     }
   return noted
 }
@@ -157,7 +169,7 @@ export interface OtherGroups {
 }
 
 /**
- * Fails if a person has tickets in two groups, and warns of the exchanges whose people are not known.
+ * Fails if a person or a ticket is in two groups, and warns of the exchanges whose people are not known.
  * Returns the names of the rolls in which no person is twice.
  */
 export async function requireOneGroupEach(
@@ -172,7 +184,7 @@ export async function requireOneGroupEach(
   const uuids = rivals.map(({ read }) => read.record.draft.uuid)
   const noted = signer === undefined ? [] : await notedHolders(signer, rivals, list)
   const whole = [own, ...given.filter(({ uuid }) => uuids.includes(uuid))]
-  const twice = twiceText([...whole, ...noted])
+  const twice = twiceText([...whole, ...noted]) ?? sharedText([...whole, ...noted])
   if (twice !== undefined && !despiteExchange)
     throw new OfficeError(
       'people-differ',
@@ -234,4 +246,20 @@ function twiceText(all: readonly Holders[]): string | undefined {
     `${names.size} people have tickets in more than one of the exchanges ${quotedNames([...uuids])}, ` +
     `so they could vote twice: ${quotedNames([...names])}`
   )
+}
+
+/** Names a ticket that is in two groups. The ledger opens it in the first, whichever voter the registrars mean. */
+function sharedText(all: readonly Holders[]): string | undefined {
+  const first = new Map<string, Holders>()
+  for (const holders of all)
+    for (const ticket of holders.tickets) {
+      const earlier = first.get(ticket) ?? holders
+      first.set(ticket, earlier)
+      if (groupKey(earlier.exchange) !== groupKey(holders.exchange))
+        return (
+          `the ticket ${ticket} is on the rolls of the exchanges ${quotedNames([earlier.uuid, holders.uuid])}, ` +
+          "so one voter could be struck off in another's place"
+        )
+    }
+  return undefined
 }

@@ -1,4 +1,5 @@
 /** Reads a registrar's own list of voters and the registers of a roll, and compares the roll with them. */
+import { toHex } from '../../base/index.ts'
 import type { Client } from '../../client/index.ts'
 import { exchangeIn } from '../../election/any/index.ts'
 import type { RollEntry } from '../../election/index.ts'
@@ -70,7 +71,13 @@ export async function compareWithList(
   const others = place === undefined ? [] : await otherExchanges(place.client, place.record)
   const { own: registers, given } = splitRegisters(all, hash, others, list)
   const { voters: people, withoutTicket } = comparePeople(entries, registers.flat(), list, exchange)
-  const holders = exchange && { uuid, hash, exchange, people }
+  const holders = exchange && {
+    uuid,
+    hash,
+    exchange,
+    people,
+    tickets: entries.map(({ credential }) => toHex(credential)),
+  }
   const groups = { others, given, list, signer, despiteExchange }
   const comparedRolls = holders === undefined ? [] : await requireOneGroupEach(holders, groups, desk)
   if (withoutTicket.length > 0)

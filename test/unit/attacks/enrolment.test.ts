@@ -169,7 +169,9 @@ describe('a registrar who makes the letters', () => {
   /** Makes the rolls with letters: for the number of an exchange, the names of a register or a number of bare tickets. */
   async function withLetters(
     letters: Readonly<Record<number, readonly string[] | number>>,
+    takesAdasTicket = false,
   ): Promise<MadeRolls> {
+    const ticket = town.ticket(0)
     const place = mkdtempSync(join(directory, 'case-'))
     for (const [number, people] of Object.entries(letters)) {
       const folder = join(place, 'letters', town.uuids[Number(number)]!)
@@ -181,13 +183,15 @@ describe('a registrar who makes the letters', () => {
         false,
       )
       if (typeof people === 'number') continue
-      const rows = people.map((name, i) => `${name},${toHex(roll[i]!.credential)}\n`)
+      const rows = people.map(
+        (name, i) => `${name},${takesAdasTicket ? ticket.handed.credential : toHex(roll[i]!.credential)}\n`,
+      )
       writeFileSync(join(folder, 'register.csv'), `name,credential\n${rows.join('')}`)
     }
     const voters = join(place, 'voters.csv')
     writeFileSync(voters, LIST)
     const file = await town.evidence(place, 'Athens', {
-      entries: [await town.entry('ada', [town.ticket(0)])],
+      entries: [await town.entry('ada', [ticket])],
     })
     const desk = { progress: () => {}, warn: () => {}, confirms: async () => true } as unknown as Desk
     return makeRolls([file], { voters, out: join(place, 'rolls'), letters: [join(place, 'letters')] }, desk)
@@ -205,6 +209,9 @@ describe('a registrar who makes the letters', () => {
 
   it('gives no person a letter for more votes than the list has', () =>
     assert.rejects(withLetters({ 4: ['Eve'] }), refusal(/"Eve" has weight 1/)))
+
+  it('puts no ticket of a voter who has logged in into a letter', () =>
+    assert.rejects(withLetters({ 0: ['Bo'] }, true), refusal(/the key of another voter, "Ada"/)))
 
   it('gives no person two letters', () =>
     assert.rejects(withLetters({ 0: ['Eve', 'EVE'] }), /twice|same name/))

@@ -25,13 +25,17 @@ interface Groups extends ChainCommands {
   hold(): Promise<(does: 'publish' | 'sign', key: string) => Promise<CommandRun>>
 }
 
-function withGroups(use: (groups: Groups) => Promise<void>): Promise<void> {
+function withGroups(
+  use: (groups: Groups) => Promise<void>,
+  sizes = [{ weight: 1n, groups: 2 }],
+): Promise<void> {
   const chain = aTicketChain(4)
-  const { election, exchanges } = draftExchanges(chain, [{ weight: 1n, groups: 2 }])
+  const { election, exchanges } = draftExchanges(chain, sizes)
   return withChainCommands(chain, async (commands) => {
     const { run, write, key } = commands
     const [maker, second] = [await key('registrar 1'), await key('registrar 2')]
-    const list = write('voters.csv', 'name\nAda\nBen\nCy\nDora\n')
+    const heavy = sizes.at(-1)!.weight
+    const list = write('voters.csv', `name,votes\nAda,1\nBen,1\nCy,${heavy}\nDora,${heavy}\n`)
     const tickets = exchanges.map((one) =>
       exchangingVoters(one, 2)
         .map(({ ticket }) => publicCredential(ticket))
@@ -94,6 +98,16 @@ describe('a registrar who signs the rolls of exchanges', () => {
       assert.doesNotMatch((await sign(1, register(1, 'Cy', 'Dora'))).stderr, /NOT COMPARED/)
       assert.ok(isAccepted(1) && isAccepted(2))
     }))
+
+  it('refuses a ticket that it has signed for another weight', () =>
+    withGroups(
+      async ({ sign, register, isAccepted }) => {
+        await sign(0, register(0, 'Ada', 'Ben'))
+        assert.match((await sign(1, register(1, 'Cy', 'Dora'))).stderr, /the ticket \w+ is on the rolls/)
+        assert.deepEqual([isAccepted(0), isAccepted(1)], [true, false])
+      },
+      [1n, 5n].map((weight) => ({ weight, groups: 1 })),
+    ))
 
   it('compares the registers of all exchanges at once', () =>
     withGroups(async ({ sign, register, isAccepted }) => {

@@ -7,7 +7,7 @@ import type { Desk } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { count } from '../text.ts'
-import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } from './credentials.ts'
+import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
 
 /** A roll that a registrar wants to check or sign. */
 interface OtherRoll {
@@ -21,7 +21,7 @@ export async function requireExchanged(
   client: Client,
   uuid: string,
   { file, hash, entries }: OtherRoll,
-  options: ExchangeOptions,
+  options: ListedExchangeOptions,
   desk: Desk,
 ): Promise<boolean> {
   const election = orFail(await client.election(uuid))

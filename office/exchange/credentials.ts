@@ -16,11 +16,17 @@ import type { Desk } from '../desk.ts'
 import { OfficeError } from '../error.ts'
 import { localTime } from '../local-time.ts'
 import { count, toInteger } from '../text.ts'
+import { abandonedTexts, type Listed, uncountedTexts } from './lost.ts'
 import { type ExchangeView, exchangeView } from './view.ts'
 
 export interface ExchangeOptions extends VerifyOptions {
   /** Whether to go on without the voters of exchanges that have no ballots, or were abandoned with their reserve. */
   readonly withoutAbandoned?: boolean
+}
+
+/** The options, and the people on the registrar's list if there is one. */
+export interface ListedExchangeOptions extends ExchangeOptions {
+  readonly listed?: Listed | undefined
 }
 
 /** An exchange that was held, and the sizes that anybody can compare: tickets >= ballots >= credentials. */
@@ -45,12 +51,14 @@ export interface ExchangedRoll {
 export async function exchangedRoll(
   uuid: string,
   all: readonly CertifiedExchange[],
-  options: ExchangeOptions,
+  options: ListedExchangeOptions,
   desk: Desk,
 ): Promise<ExchangedRoll> {
   const held: HeldExchange[] = []
   const credentials = new Map<string, RollEntry>()
+  for (const text of uncountedTexts(all, options.listed)) desk.warn(text)
   const wanted = heldAmong(uuid, all, options)
+  for (const text of abandonedTexts(all, options.listed)) desk.warn(`${text}. Its voters cannot vote`)
   for (const [i, exchange] of wanted.entries()) {
     const { draft, roll } = exchange.read.record
     desk.progress(`exchange ${draft.uuid}${wanted.length === 1 ? '' : ` (${i + 1} of ${wanted.length})`}`)
@@ -73,21 +81,27 @@ export async function exchangedRoll(
     }
   }
   // If there are no credentials at all, no option helps.
-  if (credentials.size > 0 && options.withoutAbandoned !== true) requireBallots(held)
+  if (credentials.size > 0) requireBallots(held, options, desk)
   const entries = [...credentials.values()].sort((a, b) => compareCredentials(a.credential, b.credential))
   return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
 }
 
 /** An exchange without ballots keeps all its voters out, like one that was abandoned. */
-function requireBallots(held: readonly HeldExchange[]): void {
-  const empty = held.find(({ tickets, ballots }) => tickets > 0 && ballots === 0)
-  if (empty === undefined) return
-  throw new OfficeError(
-    'exchange-abandoned',
-    `exchange ${empty.uuid}, for weight ${empty.weight}, has ${count(empty.tickets, 'ticket')} but no ballot, ` +
-      'so none of its voters can vote. If they had no fair chance, the election needs a new draft; ' +
-      'otherwise go on with --without-abandoned',
-  )
+function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions, desk: Desk): void {
+  const texts = held
+    .filter(({ tickets, ballots }) => tickets > 0 && ballots === 0)
+    .map(
+      ({ uuid, weight, tickets }) =>
+        `exchange ${uuid}, for weight ${weight}, has ${count(tickets, 'ticket')} but no ballot, ` +
+        'so none of its voters can vote',
+    )
+  if (texts.length > 0 && options.withoutAbandoned !== true)
+    throw new OfficeError(
+      'exchange-abandoned',
+      `${texts.join('; ')}. If they had no fair chance, the election needs a new draft; ` +
+        'otherwise go on with --without-abandoned',
+    )
+  for (const text of texts) desk.warn(text)
 }
 
 /** The Belenios credentials hash of such a roll. */
@@ -99,7 +113,7 @@ export function rollHash({ entries, isWeighted }: Pick<ExchangedRoll, 'entries' 
 function heldAmong(
   uuid: string,
   all: readonly CertifiedExchange[],
-  { withoutAbandoned = false }: ExchangeOptions,
+  { withoutAbandoned = false, listed }: ListedExchangeOptions,
 ): readonly CertifiedExchange[] {
   const phaseOf = ({ read }: CertifiedExchange): string => read.record.phase
   return all
@@ -116,10 +130,10 @@ function heldAmong(
         )
       }
       if (withoutAbandoned) return []
-      const { draft, reason = 'no reason is given' } = first.read.record
       throw new OfficeError(
         'exchange-abandoned',
-        `exchange ${draft.uuid} was abandoned (${reason}), ${reserve === undefined ? 'and has no reserve' : `and so was its reserve ${reserve.read.record.draft.uuid}`}. If none of its voters logged in, go on with --without-abandoned; otherwise they cannot vote, and the election needs a new draft`,
+        `${abandonedTexts(all, listed).join('; ')}. If none of these voters logged in, go on with ` +
+          '--without-abandoned; otherwise they cannot vote, and the election needs a new draft',
       )
     })
 }

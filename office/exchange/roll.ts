@@ -6,7 +6,6 @@ import { writeRoll } from '../voters/credentials.ts'
 import type { VoterOptions } from '../voters/voter-list.ts'
 import { votersIn } from '../voters/voters-in.ts'
 import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } from './credentials.ts'
-import { weightsWithoutExchange } from './weights.ts'
 
 export interface ExchangeRollOptions extends ExchangeOptions, VoterOptions {
   /** The directory for roll.json. */
@@ -37,11 +36,7 @@ export async function writeExchangedRoll(
       'no-exchange',
       `election ${uuid} was drafted without an exchange; its roll is that of psephos credentials generate, or of the voters who logged in`,
     )
-  for (const weight of weightsWithoutExchange(all, list?.voters ?? []))
-    desk.warn(
-      `the election has no exchange for the voters of weight ${weight} on the list, so they cannot vote`,
-    )
-  const roll = await exchangedRoll(uuid, all, options, desk)
+  const roll = await exchangedRoll(uuid, all, { ...options, listed: list?.voters }, desk)
   const eligible = list?.voters.length
   const excess = list && excessOver(list.voters, roll)
   if (excess !== undefined)

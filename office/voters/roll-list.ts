@@ -16,7 +16,7 @@ import {
 import { type ComparedVoter, compareNumbers, comparePeople, quotedNames } from './compare.ts'
 import { fingerprintOf, fixRegisters } from './fixed-registers.ts'
 import { type Registered, readRegister } from './register.ts'
-import type { VoterOptions } from './voter-list.ts'
+import type { VoterList, VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
 
 /** The files with which a registrar compares a roll. */
@@ -43,6 +43,17 @@ export interface RollPlace {
   readonly signer?: Signer
 }
 
+/** The people in the file `voters`, if the options name one. */
+export interface WithList {
+  readonly listed: VoterList['voters'] | undefined
+}
+
+/** Adds the list of voters to the options, so that it is read and shown only once. */
+export async function withList<T extends ListOptions>(options: T, desk: Desk): Promise<T & WithList> {
+  const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, desk)
+  return { ...options, listed: list?.voters }
+}
+
 /** Compares as much as the options allow, and throws if something differs. For a signer, notes the registers. */
 export async function compareWithList(
   {
@@ -51,14 +62,13 @@ export async function compareWithList(
     hash,
   }: { readonly file: string; readonly entries: readonly RollEntry[]; readonly hash: Uint8Array },
   place: RollPlace | undefined,
-  options: ListOptions & { readonly despiteExchange?: boolean },
+  options: ListOptions & WithList & { readonly despiteExchange?: boolean },
   desk: Desk,
 ): Promise<Comparison> {
-  const { voters: path, register: files = [], despiteExchange = false } = options
+  const { voters: path, listed: list, register: files = [], despiteExchange = false } = options
   if (path === undefined && files.length > 0)
     throw usageError('--register needs your own list of voters to compare it with: add --voters FILE')
-  if (path === undefined) return { compared: 'nothing', people: [], registers: [] }
-  const { voters: list } = await votersIn(path, options, desk)
+  if (path === undefined || list === undefined) return { compared: 'nothing', people: [], registers: [] }
   if (files.length === 0) {
     compareNumbers(file, entries, path, list)
     return { compared: 'numbers', people: [], registers: [] }

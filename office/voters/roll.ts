@@ -25,7 +25,14 @@ import { type Connection, type NetworkOptions, withNetwork } from '../network.ts
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
 import { showBeforeSigning } from '../records/custody.ts'
 import { lookUntil, send } from '../transact.ts'
-import { type Comparison, compareWithList, type ListOptions, type RollPlace } from './roll-list.ts'
+import {
+  type Comparison,
+  compareWithList,
+  type ListOptions,
+  type RollPlace,
+  type WithList,
+  withList,
+} from './roll-list.ts'
 import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
 
 /** A roll file that was read and checked. */
@@ -100,9 +107,10 @@ export async function publishRollFile(
         'roll-exists',
         `election ${uuid} already has an accepted roll of ${record.roll.voters} voters, which nobody can change`,
       )
-    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, options, desk)
+    const given = await withList(options, desk)
+    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, given, desk)
     const place = { client: connection.client, record, signer: { key: options.key, pen: registrar } }
-    const { compared } = await compareWithList({ ...roll, file }, place, options, desk)
+    const { compared } = await compareWithList({ ...roll, file }, place, given, desk)
     // An exchange has no votes that its result could reveal.
     const isExchange = exchangeIn(record.draft.questions) !== undefined
     const weights = warnOfWeights(roll.entries, isExchange ? { warn: () => {} } : desk)
@@ -147,9 +155,10 @@ export async function signRollFile(
         'roll-unknown',
         `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; publish it with psephos roll publish ${uuid} ${file}`,
       )
-    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, options, desk)
+    const given = await withList(options, desk)
+    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, given, desk)
     const place = { client: connection.client, record, signer: { key: options.key, pen: registrar } }
-    const { compared } = await compareWithList({ ...roll, file }, place, options, desk)
+    const { compared } = await compareWithList({ ...roll, file }, place, given, desk)
     const signed = await signRoll(connection, uuid, roll, registrar, options.timeout)
     return { ...signedRoll(roll, signed), compared, isExchanged }
   })
@@ -163,7 +172,7 @@ async function requireRight(
   { client }: Connection,
   uuid: string,
   roll: RollFile & { readonly file: string },
-  options: SigningOptions,
+  options: SigningOptions & WithList,
   desk: Desk,
 ): Promise<boolean> {
   await showBeforeSigning(orFail(await client.custody(uuid)), desk)
@@ -302,8 +311,9 @@ export async function checkRoll(file: string, options: RollCheckOptions, desk: D
   const { election: uuid } = options
   const roll = await readRoll(file)
   const weights = warnOfWeights(roll.entries, desk)
+  const given = await withList(options, desk)
   const compare = (place?: RollPlace): Promise<Comparison> =>
-    compareWithList({ ...roll, file }, place, options, desk)
+    compareWithList({ ...roll, file }, place, given, desk)
   if (uuid === undefined) return { roll, weights, ...(await compare()) }
   return withNetwork(options, desk, async ({ client }) => {
     const read = orFail(await client.election(uuid))
@@ -315,8 +325,8 @@ export async function checkRoll(file: string, options: RollCheckOptions, desk: D
         'roll-differs',
         `election ${uuid} has accepted another roll, of ${record.roll.voters} voters, with hash ${toHex(record.roll.hash)}`,
       )
+    const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, given, desk)
     const comparison = await compare({ client, record })
-    const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, options, desk)
     const isPublished = standing !== undefined
     const accepted = standing?.accepted === true
     const signers = namesOf(genesis, 'registrar', standing?.signers ?? [])

@@ -6,11 +6,11 @@
  * The grace begins when all mandatory trustees and a threshold of members have published their parts. So its
  * end never leaves too few members, and a delay that hits all trustees alike does not start it.
  */
-import { equalBytes } from '../base/index.ts'
 import { exchangeIn, exchangeUuid } from '../election/any/index.ts'
 import { awaitedPlaces } from './ceremony.ts'
 import { areInTime, type CeremonyMoment, LAST_STEP, leastStepMs } from './ceremony-time.ts'
 import type { ElectionState } from './election-state.ts'
+import { exchangeFault } from './exchange.ts'
 import type { ElectionRecord } from './types.ts'
 
 /** A member can delay four steps before it is left out, so it takes at most an eighth of the time. */
@@ -39,12 +39,16 @@ export function withGrace(election: ElectionState, find: FindRecord, at: Ceremon
 
 /**
  * Until when voters can enrol; undefined if the record is no exchange. The key of a reserve is needed before
- * the first exchange opens. Another administrator's draft with the id of that exchange has no effect.
+ * the first exchange opens. Exchange 0 gives that time only if it counts whenever the reserve does: with any
+ * other draft, the administrator could cut the grace and get an honest trustee left out.
  */
 function endOfEnrolment({ draft, administrator }: ElectionRecord, find: FindRecord): number | undefined {
   const stated = exchangeIn(draft.questions)
   if (stated === undefined) return undefined
-  const first = find(exchangeUuid(stated.election, 0))?.record
-  if (first === undefined || !equalBytes(first.administrator, administrator)) return draft.opensAt
+  const first = stated.isReserve ? find(exchangeUuid(stated.election, 0))?.record : undefined
+  if (first === undefined || exchangeIn(first.draft.questions)?.isReserve !== false) return draft.opensAt
+  // The election is drafted last. It has the parties of the reserve, and opens after that has closed.
+  const expected = { ...draft, uuid: stated.election, opensAt: draft.closesAt }
+  if (exchangeFault(first, { ...first, administrator, draft: expected }) !== undefined) return draft.opensAt
   return Math.min(draft.opensAt, first.draft.opensAt)
 }

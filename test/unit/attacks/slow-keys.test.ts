@@ -94,6 +94,32 @@ describe('a trustee that delays the key of an exchange', () => {
     assert.equal(recordOf(chain, draft.uuid).phase, 'draft')
   })
 
+  it('gets no shorter grace from a draft with the id of exchange 0 that does not count', () => {
+    const election = aDraft().uuid
+    const stating = (isReserve: boolean) => [
+      exchangeQuestion({ election, weight: 1n, group: 0, groups: 1, isReserve }),
+    ]
+    const trustees = thresholdTrustees(4, 3)
+    const cases = [
+      [false, trustees],
+      [true, trustees],
+      [true, { ...trustees, questions: stating(true) }],
+      [true, { ...thresholdTrustees(3, 2), questions: stating(false) }],
+    ] as const
+    for (const [isReserve, changes] of cases) {
+      const chain = aNewestChain()
+      const from = (ms: number, number: number) => {
+        const opensAt = chain.state.head.time + ms
+        return { uuid: exchangeUuid(election, number), opensAt, closesAt: opensAt + 1000 }
+      }
+      const draft = aDraft({ ...trustees, ...from(ENROLMENT_MS, 1), questions: stating(isReserve) })
+      for (const one of [aDraft({ ...changes, ...from(9000, 0) }), draft])
+        extend(chain, [aPreparation(chain.networkId, one, aRoll(1)).draft])
+      extend(chain, aCeremonyRun(chain.networkId, draft).certificates.slice(1))
+      assert.ok(electionCeremony(chain.state, draft.uuid)!.deadline > chain.state.head.time + 2 * HOUR_MS)
+    }
+  })
+
   it('has the whole step in protocol version 3', () => {
     const { chain, run, ceremony } = aReserve(aChainOfVersion3())
     const { deadline } = ceremony()

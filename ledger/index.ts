@@ -43,6 +43,7 @@ export {
   sharesRoot,
   stepText,
 } from './ceremony.ts'
+export { leastStepMs } from './ceremony-time.ts'
 export { checkTransaction } from './check.ts'
 export * from './decoded.ts'
 export { checkDraft, parseDraft } from './draft.ts'

@@ -59,7 +59,7 @@ export function accessFacts(
   if (access === 'letters') return []
   const at = (time: number): string => zonedText(texts, time, content.timeZone)
   if (plan === undefined) return [row, [t.schedule, html`${t.enrolBefore(at(draft.opensAt))}`]]
-  const { first, reserve, sizes, safeOpensAt } = plan
+  const { first, reserve, sizes, safeOpensAt, safeExchangeAt, signingMs } = plan
   const few = sizes.flatMap(({ voters = EXCHANGE_VOTERS_MIN }) =>
     voters < EXCHANGE_VOTERS_MIN ? [voters] : [],
   )
@@ -70,7 +70,11 @@ export function accessFacts(
     t.listBefore(at(draft.opensAt)),
   ]
   const warned = few.length === 0 ? row[1] : html`${row[1]}<br><strong>${t.fewAlike(few.join(', '))}</strong>`
-  const tight = safeOpensAt === undefined ? '' : html`<strong>${t.tightExchange(at(safeOpensAt))}</strong>`
+  const tight = [
+    ...(safeOpensAt === undefined ? [] : [t.tightExchange(at(safeOpensAt))]),
+    ...(safeExchangeAt === undefined ? [] : [t.earlyExchange(at(safeExchangeAt))]),
+    ...(signingMs === undefined ? [] : [t.shortSigning]),
+  ].map((text) => html`<p><strong>${text}</strong></p>`)
   return [
     [row[0], warned],
     [t.schedule, html`<ul>${steps.map((step) => html`<li>${step}</li>`)}</ul>${tight}`],

@@ -60,7 +60,7 @@ function sizesOf({ texts: { enrolment: t } }: Visit, { situation }: ElectionVisi
   return html`<ul>${lines}</ul>${isShort ? html`<p class="panel">${t.notAllExchanged}</p>` : undefined}`
 }
 
-/** Names the groups whose exchanges were abandoned, with the number of people who had enrolled for them. */
+/** Names the groups whose exchanges were abandoned, with the number of people who had enrolled, if known. */
 async function lostHtml({ texts }: Visit, { folder, situation }: ElectionVisit): Promise<readonly Html[]> {
   const rolls = (await countedIn(folder))?.rolls ?? []
   const records = (situation.exchanges ?? []).map(({ record }) => record)
@@ -70,9 +70,10 @@ async function lostHtml({ texts }: Visit, { folder, situation }: ElectionVisit):
     const sizes = records.flatMap(({ draft, roll }) => {
       const stated = exchangeIn(draft.questions)
       if (stated?.weight !== weight || stated.group !== group) return []
-      return roll?.voters ?? rolls.find((one) => one.election === draft.uuid)?.voters ?? 0
+      return roll?.voters ?? rolls.find((one) => one.election === draft.uuid)?.voters ?? []
     })
-    return html`<p class="panel">${texts.enrolment.exchangeLost(Number(weight), Math.max(...sizes))}</p>`
+    const enrolled = sizes.length === 0 ? '' : ` ${texts.enrolment.hadEnrolled(Math.max(...sizes))}`
+    return html`<p class="panel">${texts.enrolment.exchangeLost(Number(weight))}${enrolled}</p>`
   })
 }
 

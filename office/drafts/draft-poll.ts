@@ -47,9 +47,7 @@ export async function planPoll(
   if (exchanges === undefined) return { ...identified, names, exchanged: [], warnings: [] }
   const elections = identified.drafts.map((election, i) => ({ election, exchange: exchanges[i]! }))
   const exchanged = await planAll(connection, pen, elections, surroundings, ofFile)
-  const warnings = byElectorate(names, exchanged, ({ plan, election }) =>
-    exchangeWarnings(plan, election, surroundings.parameters),
-  )
+  const warnings = byElectorate(names, exchanged, ({ plan }) => exchangeWarnings(plan))
   return { ...identified, names, exchanged, warnings }
 }
 

@@ -113,7 +113,7 @@ export async function draftFromFile(
         ofFile(file, read),
       )
       const { election, plan, exchanges } = all
-      for (const warning of exchangeWarnings(plan, election, parameters)) desk.warn(warning)
+      for (const warning of exchangeWarnings(plan)) desk.warn(warning)
       const preview = [...exchangePreview(plan, election, timeZone), ...sizesPreview(plan)]
       if (!(await isWanted(custody, election, preview))) return undefined
       const height = await draftExchanged(connection, all, administrator, options.timeout, desk)

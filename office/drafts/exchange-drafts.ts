@@ -3,12 +3,12 @@ import { bigEndian, toHex } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { type Exchange, exchangeQuestion, exchangeUuid } from '../../election/any/index.ts'
 import { anyQuestionsJson, base58Digits } from '../../election/index.ts'
-import type { ElectionDraft, Parameters } from '../../ledger/index.ts'
-import { EXCHANGE_VOTERS_MIN, HAND_SIGNING_MS } from '../limits.ts'
+import type { ElectionDraft } from '../../ledger/index.ts'
+import { EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { localTimeText } from '../local-time.ts'
 import { count } from '../text.ts'
 import type { ExchangeFields } from './exchange-field.ts'
-import { type ExchangePlan, type ExchangeSize, mixingTimes } from './exchange-plan.ts'
+import type { ExchangePlan, ExchangeSize } from './exchange-plan.ts'
 import { durationText } from './preview.ts'
 
 /** Characters of an election's name in that of its exchange, so that both fit the ledger's limit. */
@@ -118,15 +118,9 @@ function sizeText({ weight, voters, groups }: ExchangeSize, isWeighted: boolean)
 }
 
 /** What can go wrong with a plan that the ledger accepts. */
-export function exchangeWarnings(
-  plan: ExchangePlan,
-  election: ElectionDraft,
-  parameters: Parameters,
-): readonly string[] {
-  const { first, reserve, sizes, safeOpensAt } = plan
+export function exchangeWarnings(plan: ExchangePlan): readonly string[] {
+  const { sizes, safeOpensAt, safeExchangeAt, signingMs } = plan
   const few = sizes.filter(({ voters }) => voters !== undefined && voters < EXCHANGE_VOTERS_MIN)
-  const last = reserve ?? first
-  const leftMs = election.opensAt - last.closesAt - mixingTimes(election, sizes, parameters).mostMs
   return [
     ...few.map(({ weight, voters = 0 }) =>
       sizes.length === 1
@@ -138,18 +132,21 @@ export function exchangeWarnings(
           'the draft does not say how many voters there are, so all of one weight are shuffled together; this works for up to 16,384 of them. Say how many with "exchange": {"voters": 240}',
         ]
       : []),
-    ...(safeOpensAt === undefined ? [] : [tightText(safeOpensAt)]),
-    ...(leftMs < HAND_SIGNING_MS
+    ...(safeOpensAt === undefined ? [] : [tightText(safeOpensAt, safeExchangeAt)]),
+    ...(signingMs !== undefined
       ? [
-          `if a trustee is slow, registrars have ${leftMs < 60_000 ? 'no time' : `only ${durationText(leftMs)}`} to publish and sign the roll before the election opens`,
+          `if a trustee is slow, registrars have ${signingMs < 60_000 ? 'no time' : `only ${durationText(signingMs)}`} to publish and sign the roll before the election opens`,
         ]
       : []),
   ]
 }
 
-function tightText(safeOpensAt: number): string {
+function tightText(safeOpensAt: number, safeExchangeAt: number | undefined): string {
+  const iso = (time: number): string => new Date(time).toISOString().replace('.000', '')
+  const exchange = safeExchangeAt === undefined ? '' : `the exchange's opensAt to ${iso(safeExchangeAt)} and `
   return (
-    'a trustee that misses its turn to shuffle can stop this election, because the roll could come too late. ' +
-    `To leave time for that, set the election's opensAt to ${new Date(safeOpensAt).toISOString().replace('.000', '')}`
+    'a trustee that misses its turn to make the key or to shuffle can stop this election, ' +
+    'because the roll could come too late. ' +
+    `To leave time for that, set ${exchange}the election's opensAt to ${iso(safeOpensAt)}`
   )
 }

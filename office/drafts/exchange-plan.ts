@@ -8,6 +8,7 @@ import { MAX_EXCHANGE_GROUPS } from '../../election/any/index.ts'
 import { MAX_TICKETS } from '../../election/index.ts'
 import {
   type ElectionDraft,
+  leastStepMs,
   MAX_TOTAL_WEIGHT,
   mixingTurnMs,
   type Parameters,
@@ -37,6 +38,10 @@ export interface ExchangePlan {
   readonly reserve?: ExchangeTimes
   /** Present if silent trustees could keep the election from opening: an opening that leaves time for them. */
   readonly safeOpensAt?: number
+  /** Present if the file opens the exchange too soon for a second key ceremony: a time that would do. */
+  readonly safeExchangeAt?: number
+  /** Present if slow trustees can leave registrars too little time to sign by hand: the time that is left. */
+  readonly signingMs?: number
 }
 
 /** An election, and what its file says about its exchanges. */
@@ -88,7 +93,8 @@ export function planExchanges(
   for (const [i, one] of elections.entries()) {
     const plan = planTimes(one, sized[i]!, safeMs, surroundings)
     if (!plan.ok) return plan
-    plans.push(withSafeOpening(plan.value, one.election, safeMs, surroundings.now))
+    const timed = withSigningTime(plan.value, one.election, safeMs, surroundings.parameters)
+    plans.push(withSafeOpening(timed, one, safeMs, surroundings))
   }
   return ok(plans)
 }
@@ -125,10 +131,10 @@ function planTimes(
   safeMs: number,
   surroundings: ExchangeSurroundings,
 ): Result<ExchangePlan, PlanRefusal> {
-  const { now, drafted, parameters } = surroundings
+  const { drafted, parameters } = surroundings
   const { reserve: wanted = true } = exchange
   const closesBy = election.opensAt - safeMs
-  const preset = defaultFirst(exchange, election, closesBy, now)
+  const preset = defaultFirst(exchange, election, closesBy, surroundings)
   const first = drafted === undefined ? timesOf('exchange', exchange, preset, surroundings) : ok(drafted)
   if (!first.ok) return first
   const room = roomFault('the exchange', first.value, election, sizes, parameters)
@@ -150,22 +156,30 @@ const UNITS_S: readonly number[] = [
   86_400, 43_200, 21_600, 10_800, 3600, 1800, 900, 600, 300, 120, 60, 30, 10,
 ]
 const MINUTE_MS = 60_000
+/**
+ * The time for two key ceremonies, in minimum lengths of a step. A late trustee can take a third of the time
+ * left in each of four steps, and the second ceremony needs four more: 4 / (2/3)^4, rounded up.
+ */
+const TWO_CEREMONIES_STEPS = 21
 
 /**
  * Opens three units before the election: three days, or less if the election opens soon. Opens earlier if
- * the last exchange can then close by `closesBy`, and voters keep a quarter of the time to log in.
+ * the last exchange can then close by `closesBy`, voters keep a quarter of the time to log in, and trustees
+ * keep the time for a second key ceremony.
  */
 function defaultFirst(
   fields: ExchangeFields,
-  { opensAt }: ElectionDraft,
+  election: ElectionDraft,
   closesBy: number,
-  now: number,
+  { now, parameters }: ExchangeSurroundings,
 ): ExchangeTimes {
+  const { opensAt } = election
   const unit = 1000 * (UNITS_S.find((seconds) => 6000 * seconds <= opensAt - now) ?? UNITS_S.at(-1)!)
   const length = Math.min(3_600_000, unit / 2)
   const usual = opensAt - 3 * unit
   const latest = closesBy - roundsOf(fields) * length
-  const canMove = fields.closesAt === undefined && latest >= now + (opensAt - now) / 4
+  const earliest = now + Math.max((opensAt - now) / 4, ceremoniesMs(election, parameters))
+  const canMove = fields.closesAt === undefined && latest >= earliest
   const opens = canMove ? Math.min(usual, latest) : usual
   return { opensAt: opens, closesAt: opens + length }
 }
@@ -179,18 +193,45 @@ function defaultReserve(first: ExchangeTimes, { opensAt }: ElectionDraft, closes
   return { opensAt: opens, closesAt: opens + length }
 }
 
-/** Adds an opening that would do, if the last exchange closes less than `safeMs` before the election. */
+/** The time to repeat a key ceremony without a late trustee. Zero if the threshold needs all trustees. */
+function ceremoniesMs(election: ElectionDraft, parameters: Parameters): number {
+  const size = election.trustees.length
+  return size > election.trusteeThreshold ? TWO_CEREMONIES_STEPS * leastStepMs(parameters, election, size) : 0
+}
+
+/**
+ * Adds an opening that would do, if the last exchange closes less than `safeMs` before the election, or the
+ * first one opens too soon for a second key ceremony.
+ */
 function withSafeOpening(
+  plan: ExchangePlan,
+  { election, exchange }: ElectionWithExchange,
+  safeMs: number,
+  { now, parameters }: ExchangeSurroundings,
+): ExchangePlan {
+  const { closesAt } = plan.reserve ?? plan.first
+  const keysMs = ceremoniesMs(election, parameters)
+  const isEarly = keysMs > 0 && plan.first.opensAt < now + keysMs
+  if (!isEarly && closesAt + safeMs <= election.opensAt) return plan
+  const rounded = (time: number): number => Math.ceil((time + HAND_SIGNING_MS) / MINUTE_MS) * MINUTE_MS
+  const safeExchangeAt = isEarly && exchange.opensAt ? rounded(now + keysMs) : undefined
+  const delay = safeExchangeAt === undefined ? 0 : safeExchangeAt - plan.first.opensAt
+  // Default times move with the opening. They fit if it is twice as far away as the room after them, and
+  // three times as far as the room before them.
+  const safeOpensAt = rounded(Math.max(closesAt + delay + safeMs, now + 2 * safeMs, now + 3 * keysMs))
+  return { ...plan, safeOpensAt, ...(safeExchangeAt !== undefined && { safeExchangeAt }) }
+}
+
+/** Adds the time that is left after slow and missed turns, if people need more to sign the roll. */
+function withSigningTime(
   plan: ExchangePlan,
   election: ElectionDraft,
   safeMs: number,
-  now: number,
+  parameters: Parameters,
 ): ExchangePlan {
-  const { closesAt } = plan.reserve ?? plan.first
-  if (closesAt + safeMs <= election.opensAt) return plan
-  // Default times move with the opening. They fit if it is twice as far away as the room that they need.
-  const earliest = Math.max(closesAt + safeMs, now + 2 * safeMs) + HAND_SIGNING_MS
-  return { ...plan, safeOpensAt: Math.ceil(earliest / MINUTE_MS) * MINUTE_MS }
+  const turnsMs = Math.max(mixingTimes(election, plan.sizes, parameters).mostMs, safeMs - EXCHANGE_SIGNING_MS)
+  const signingMs = Math.max(0, election.opensAt - (plan.reserve ?? plan.first).closesAt - turnsMs)
+  return signingMs < HAND_SIGNING_MS ? { ...plan, signingMs } : plan
 }
 
 function timesOf(

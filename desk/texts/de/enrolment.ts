@@ -20,6 +20,11 @@ export const ENROLMENT: Texts['enrolment'] = {
   oneVoteEach: 'Bei mehreren Gruppen geht das nur, wenn jede Person eine Stimme hat.',
   fewAlike: (sizes) =>
     `Wähler verbergen sich nur unter denen mit gleich vielen Stimmen. In so kleinen Gruppen können andere erraten, wer abgestimmt hat. So groß sind solche Gruppen auf Ihrer Liste: ${sizes}.`,
+  earlyExchange: (time) =>
+    `Verschieben Sie in der Entwurfsdatei auch den Beginn des Austauschs auf: ${time}.`,
+  shortSigning:
+    'Wenn ein Treuhänder langsam ist, bleiben vor Beginn der Stimmabgabe vielleicht weniger als ' +
+    '10 Minuten, um die Liste der Wählenden zu unterschreiben.',
   tightExchange: (time) =>
     'Wenn ein Treuhänder nicht antwortet, kann die Stimmabgabe vielleicht nicht beginnen. ' +
     `Damit genug Zeit bleibt, verschieben Sie den Beginn auf: ${time}.`,
@@ -113,9 +118,10 @@ export const ENROLMENT: Texts['enrolment'] = {
   notAllExchanged:
     'Einige Codes wurden nicht ausgetauscht. Diese Personen können nicht online wählen. ' +
     'Klären Sie den Grund, bevor Sie unterschreiben.',
-  exchangeLost: (weight, enrolled) =>
+  exchangeLost: (weight) =>
     'Ein Austausch wurde abgebrochen. Seine Wählenden können nicht online wählen. Klären Sie vor dem Unterschreiben, warum. ' +
-    `Stimmen je Person: ${weight}. Angemeldete Personen: ${enrolled}.`,
+    `Stimmen je Person: ${weight}.`,
+  hadEnrolled: (enrolled) => `Angemeldete Personen: ${enrolled}.`,
   signWithout: 'Ohne diese Personen unterschreiben',
   exchangeUntil: (time) => `Ende des Austauschs: ${time}.`,
 }

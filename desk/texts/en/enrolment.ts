@@ -22,6 +22,10 @@ export const ENROLMENT = {
   oneVoteEach: 'With several groups, this works only if everybody has one vote.',
   fewAlike: (sizes: string): string =>
     `Voters hide only among those with the same number of votes. In groups as small as these, others can guess who has voted. Sizes of such groups on your list: ${sizes}.`,
+  earlyExchange: (time: string): string =>
+    `In the draft file, also change the start of the exchange to ${time}.`,
+  shortSigning:
+    'If a trustee is slow, registrars may have less than 10 minutes to sign the list before voting begins.',
   tightExchange: (time: string): string =>
     'Voting may not be able to begin if one trustee does not respond. ' +
     `To leave enough time, change the start of voting to ${time}.`,
@@ -105,9 +109,10 @@ export const ENROLMENT = {
     `Votes per voter: ${weight}. Codes on the list: ${tickets}. Codes exchanged: ${ballots}.`,
   notAllExchanged:
     'Some codes were not exchanged. These voters cannot vote online. Find out why before you sign.',
-  exchangeLost: (weight: number, enrolled: number): string =>
+  exchangeLost: (weight: number): string =>
     'An exchange was abandoned. Its voters cannot vote online. Find out why before you sign. ' +
-    `Votes per voter: ${weight}. Voters who had enrolled: ${enrolled}.`,
+    `Votes per voter: ${weight}.`,
+  hadEnrolled: (enrolled: number): string => `Voters who had enrolled: ${enrolled}.`,
   signWithout: 'Sign without these voters',
   exchangeUntil: (time: string): string => `It ends on ${time}.`,
 }

@@ -20,6 +20,11 @@ export const ENROLMENT: Texts['enrolment'] = {
   oneVoteEach: 'Con varios grupos, esto solo funciona si cada persona tiene un voto.',
   fewAlike: (sizes) =>
     `Los votantes se ocultan solo entre quienes tienen el mismo número de votos. En grupos tan pequeños, otros pueden adivinar quién ha votado. Tamaño de esos grupos en su lista: ${sizes}.`,
+  earlyExchange: (time) =>
+    `En el archivo del borrador, cambie también el comienzo del intercambio a esta fecha: ${time}.`,
+  shortSigning:
+    'Si un custodio tarda, pueden quedar menos de 10 minutos ' +
+    'para firmar la lista de votantes antes de que comience la votación.',
   tightExchange: (time) =>
     'Si un custodio no responde, puede que la votación no llegue a comenzar. ' +
     `Para dejar tiempo suficiente, cambie el comienzo a esta fecha: ${time}.`,
@@ -110,9 +115,10 @@ export const ENROLMENT: Texts['enrolment'] = {
   notAllExchanged:
     'Algunos códigos no se intercambiaron. Estos votantes no pueden votar por internet. ' +
     'Averigüe el motivo antes de firmar.',
-  exchangeLost: (weight, enrolled) =>
+  exchangeLost: (weight) =>
     'Se abandonó un intercambio. Sus votantes no pueden votar en línea. Averigüe por qué antes de firmar. ' +
-    `Votos por votante: ${weight}. Votantes inscritos: ${enrolled}.`,
+    `Votos por votante: ${weight}.`,
+  hadEnrolled: (enrolled) => `Votantes inscritos: ${enrolled}.`,
   signWithout: 'Firmar sin estos votantes',
   exchangeUntil: (time) => `El intercambio termina: ${time}.`,
 }

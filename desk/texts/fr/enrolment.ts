@@ -20,6 +20,10 @@ export const ENROLMENT: Texts['enrolment'] = {
   oneVoteEach: 'Avec plusieurs groupes, cela ne fonctionne que si chaque personne a une seule voix.',
   fewAlike: (sizes) =>
     `Les électeurs ne se cachent que parmi ceux qui ont le même nombre de voix. Dans d’aussi petits groupes, d’autres peuvent deviner qui a voté. Taille de ces groupes sur votre liste : ${sizes}.`,
+  earlyExchange: (time) => `Dans le fichier du projet, reportez aussi le début de l’échange au ${time}.`,
+  shortSigning:
+    'Si un dépositaire est lent, il peut rester moins de 10 minutes ' +
+    'pour signer la liste des électeurs avant le début du vote.',
   tightExchange: (time) =>
     'Si un dépositaire ne répond pas, le vote risque de ne pas pouvoir commencer. ' +
     `Pour laisser assez de temps, reportez le début du vote au ${time}.`,
@@ -112,9 +116,10 @@ export const ENROLMENT: Texts['enrolment'] = {
   notAllExchanged:
     'Certains codes n’ont pas été échangés. Ces électeurs ne peuvent pas voter en ligne. ' +
     'Cherchez pourquoi avant de signer.',
-  exchangeLost: (weight, enrolled) =>
+  exchangeLost: (weight) =>
     'Un échange a été abandonné. Ses électeurs ne peuvent pas voter en ligne. Cherchez pourquoi avant de signer. ' +
-    `Voix par électeur : ${weight}. Électeurs inscrits : ${enrolled}.`,
+    `Voix par électeur : ${weight}.`,
+  hadEnrolled: (enrolled) => `Électeurs inscrits : ${enrolled}.`,
   signWithout: 'Signer sans ces électeurs',
   exchangeUntil: (time) => `Fin de l’échange : ${time}.`,
 }

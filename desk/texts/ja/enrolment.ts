@@ -20,6 +20,9 @@ export const ENROLMENT: Texts['enrolment'] = {
   oneVoteEach: 'グループが複数ある場合、この方法を使えるのは全員が一人一票のときだけです。',
   fewAlike: (sizes) =>
     `投票者が紛れるのは、同じ票数の人の中だけです。これほど少人数だと、誰が投票したかを推測されるおそれがあります。名簿にあるこのようなグループの人数：${sizes}`,
+  earlyExchange: (time) => `下書きのファイルで、交換の開始も${time}に変更してください。`,
+  shortSigning:
+    '鍵の管理者の応答が遅いと、投票開始前に有権者名簿に署名する時間が' + '10分未満になるおそれがあります。',
   tightExchange: (time) =>
     '鍵の管理者が1人でも応答しないと、投票を開始できないおそれがあります。' +
     `十分な時間を取るには、投票開始を${time}に変更してください。`,
@@ -103,10 +106,10 @@ export const ENROLMENT: Texts['enrolment'] = {
     `1人あたりの票数：${weight}。名簿のコード：${tickets}。交換されたコード：${ballots}。`,
   notAllExchanged:
     '交換されなかったコードがあります。その有権者はオンラインで投票できません。署名する前に理由を確認してください。',
-  exchangeLost: (weight, enrolled) =>
+  exchangeLost: (weight) =>
     '交換が中止されました。その有権者はオンラインで投票できません。署名の前に理由を確認してください。' +
-    '' +
-    `1人あたりの票数：${weight}。登録済みの人数：${enrolled}。`,
+    `1人あたりの票数：${weight}。`,
+  hadEnrolled: (enrolled) => `登録済みの人数：${enrolled}。`,
   signWithout: 'この有権者を除いて署名する',
   exchangeUntil: (time) => `交換の終了：${time}。`,
 }

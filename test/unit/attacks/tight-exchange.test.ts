@@ -25,7 +25,7 @@ function anElection(opensAt: number): ElectionDraft {
 
 function planned(fields: ExchangeFields, election: ElectionDraft) {
   const plan = unwrap(plans.planExchange({ voters: VOTERS, ...fields }, election, AROUND))
-  const warning = exchangeWarnings(plan, election, parameters).find((text) => /misses its turn/.test(text))
+  const warning = exchangeWarnings(plan).find((text) => /misses its turn/.test(text))
   return { plan, warning, roomMs: election.opensAt - (plan.reserve ?? plan.first).closesAt }
 }
 
@@ -58,6 +58,31 @@ describe('an exchange with silent trustees', () => {
     assertSafeAsAdvised(fields, warning)
     const facts = accessFacts(TEXTS, { ...DRAFT, exchange: true }, election, plan)
     assert.match(JSON.stringify(facts), /if one trustee does not respond.*start of voting to .*2027/)
+  })
+
+  it('is not moved so early that its key ceremony cannot be repeated', () => {
+    for (let seconds = 360; seconds < 1000; seconds += 10) {
+      const fields = { voters: 1500, reserve: false }
+      const { plan } = planned(fields, anElection(NOW + seconds * 1000))
+      assert.ok(plan.first.opensAt >= NOW + Math.min(210_000, seconds * 500), `${seconds} s`)
+      if (plan.first.opensAt >= NOW + 210_000) continue
+      assert.equal(planned(fields, anElection(plan.safeOpensAt ?? assert.fail())).warning, undefined)
+    }
+  })
+
+  it('names a later time for an exchange that the file opens too soon for a second ceremony', () => {
+    const { plan, warning } = planned({ opensAt: '+2m' }, anElection(NOW + 600 * MINUTE))
+    assert.match(warning ?? '', /the exchange's opensAt to 2027-05-01T08:14:00Z/)
+    assert.ok(plan.safeOpensAt !== undefined)
+  })
+
+  it('warns in the command and at the desk if missed turns leave no time to sign by hand', () => {
+    const election = anElection(NOW + 60 * MINUTE)
+    const { plan, warning } = planned({}, election)
+    assert.equal(warning, undefined)
+    assert.match(exchangeWarnings(plan).join(), /registrars have no time/)
+    const facts = accessFacts(TEXTS, { ...DRAFT, exchange: true }, election, plan)
+    assert.match(JSON.stringify(facts), /less than 10 minutes/)
   })
 
   it('has the same times in all electorates of a poll, with room for the largest', () => {

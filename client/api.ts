@@ -208,7 +208,10 @@ export interface PreparedBallot {
   readonly commitment: string
   /** Signs the ballot, sends it to several peers and waits until it is final. After a failure, call it again: it sends the same ballot. */
   cast(timeoutMs?: number, options?: CastOptions): Promise<CastBallot>
-  /** Returns the text of a file that reveals what was encrypted. `psephos challenge check` verifies it on another device. */
+  /**
+   * Returns the text of a file that reveals what was encrypted. `psephos challenge check` verifies it on
+   * another device. Throws and reveals nothing if no peer showed the changes of validators that it needs.
+   */
   challenge(): string
 }
 

@@ -92,7 +92,6 @@ export async function prepareBallot(
     )
   if (countingIn(counting).isStruckOff) throw struckOff()
   const way = await reader.light.verifiedWay(voter.head)
-  if (!way.ok) throw errorOf(way.error)
   let signed: SignedBallot | undefined
   let use: 'cast' | 'challenged' | undefined
   return {
@@ -106,6 +105,8 @@ export async function prepareBallot(
     },
     challenge: () => {
       assert(use !== 'cast', 'a ballot that was cast is never opened')
+      // Only a challenge needs this way. A receipt has the way to a later head, from any peer.
+      if (!way.ok) throw errorOf(way.error)
       use = 'challenged'
       return createChallenge({
         networkId: reader.trust.networkId,

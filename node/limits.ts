@@ -222,6 +222,12 @@ export const MAX_ASSEMBLIES = 16
 export const MAX_ASSEMBLIES_PER_PEER = 4
 /** Complete blocks that are kept while their height may still need them: proposals of a few rounds. */
 export const MAX_WHOLE_BLOCKS = 4
+/** Incomplete blocks whose transactions are kept: for each sender, and for how many senders. */
+export const MAX_PARTIAL_BLOCKS_PER_PEER = 2
+export const MAX_PARTIAL_KEPT_PEERS = 128
+export const MAX_PARTIAL_STRANGERS = 4
+/** The longest accelerator of any ballot, as a multiple of the ballot's length. */
+export const MAX_ACCELERATOR_RATIO = 2
 /** How long fetching the transactions of a block may take. It must fit into a round. */
 export const ASSEMBLY_TIMEOUT_MS = 2000
 /** How long only the sender of a block is asked for its transactions, or twice as long as peers took to answer before. Then some others are asked too. */

@@ -28,6 +28,8 @@ import {
 } from '../limits.ts'
 import { linkedTo } from '../linked.ts'
 import type { QueueFill } from '../meter.ts'
+import { fitting } from '../pool/entry.ts'
+import { type Fetched, PartialBlocks } from './fetched.ts'
 import { TransactionsById } from './transactions-by-id.ts'
 
 export interface AssemblyDependencies extends Omit<CommonParts, 'chain'> {
@@ -43,8 +45,7 @@ export class Assembly {
   /** The last complete blocks, by id. Several peers send the same block, repeatedly while its height lasts. */
   readonly #whole = new RecentMap<WholeBlock>(MAX_WHOLE_BLOCKS)
   readonly #fetches = new Set<Fetch>()
-  /** What was fetched for blocks that are still incomplete, by block id. Their next sender is asked for the rest. */
-  readonly #partly = new RecentMap<ReadonlyMap<string, Decoded>>(MAX_WHOLE_BLOCKS)
+  readonly #partly = new PartialBlocks()
   /** Milliseconds until a peer begins to answer, or in which it did not. The last answer counts for half. */
   readonly #answerMs = new RecentMap<number>(MAX_PEER_BUDGETS)
   /** Number of messages that wait for a fetch, by the peer that sent them. */
@@ -98,15 +99,14 @@ export class Assembly {
     senders: ReadonlySet<PeerName>,
   ): Promise<WholeBlock | undefined> {
     const { find, logger } = this.#dependencies
-    const earlier = [...(this.#partly.get(block.id) ?? [])].filter(([id]) => missing.has(id))
-    const fetched = await this.#fetch(missing, new Map(earlier), from, senders)
-    const all = (id: string): Decoded | undefined => fetched.get(id) ?? find(id)
+    const isKept = this.#isKept(from)
+    const fetched = this.#partly.resume(block.id, missing)
+    await this.#fetch(missing, fetched, from, senders)
+    const all = (id: string): Decoded | undefined => fetched.find(id) ?? find(id)
     const isWhole = missingFrom(block, all).size === 0
-    const counts = { height: block.header.height, missing: missing.size, fetched: fetched.size }
+    const counts = { height: block.header.height, missing: missing.size, fetched: fetched.count }
     logger.debug('the transactions of a block are fetched', counts)
-    const size = [...fetched.values()].reduce((sum, { bytes }) => sum + bytes.length, 0)
-    if (isWhole || size > MAX_BLOCK_BYTES) this.#partly.delete(block.id)
-    else this.#partly.set(block.id, fetched)
+    if (!isWhole) this.#partly.keep(block.id, fetched, senders, isKept)
     return isWhole ? this.#resolve(block, all) : undefined
   }
 
@@ -115,6 +115,7 @@ export class Assembly {
     const whole = resolve(block, find)
     if (!whole.ok) return undefined
     this.#whole.set(block.id, whole.value)
+    this.#partly.forget(block.id)
     return whole.value
   }
 
@@ -147,10 +148,10 @@ export class Assembly {
   /** Adds to `fetched` what is missing. `senders` grows meanwhile. */
   async #fetch(
     missing: ReadonlySet<string>,
-    fetched: Map<string, Decoded>,
+    fetched: Fetched,
     from: PeerName,
     senders: ReadonlySet<PeerName>,
-  ): Promise<ReadonlyMap<string, Decoded>> {
+  ): Promise<void> {
     const { clock, nodes } = this.#dependencies
     const over = linkedTo(this.#stopping.signal)
     // Each peer that is asked adds a listener, and the time limit bounds their number.
@@ -161,7 +162,7 @@ export class Assembly {
     const ask = async (peer: PeerName): Promise<void> => {
       asked.add(peer)
       await this.#ask(peer, missing, fetched, over.signal)
-      if (fetched.size === missing.size) over.abort()
+      if (fetched.count === missing.size || fetched.isTooLarge) over.abort()
     }
     try {
       const first = ask(from)
@@ -169,7 +170,7 @@ export class Assembly {
       const usualMs = Math.max(ASSEMBLY_HEDGE_MS, 2 * (this.#answerMs.get(from) ?? 0))
       const patienceMs = Math.min(usualMs, ASSEMBLY_TIMEOUT_MS / 2)
       await Promise.race([first, sleep(clock, patienceMs, over.signal)])
-      if (over.signal.aborted) return fetched
+      if (over.signal.aborted) return
       const all = [...new Set([...senders, ...nodes()])].filter(isNew)
       const kept = this.#isKept(from) ? all.filter((peer) => this.#isKept(peer)) : []
       const others = [...kept, ...all.filter((peer) => !this.#isKept(peer))]
@@ -182,7 +183,6 @@ export class Assembly {
         if (over.signal.aborted || (haveEnded === true && next === undefined)) break
         if (next !== undefined) asking.push(ask(next))
       }
-      return fetched
     } finally {
       timer.cancel()
       over.abort()
@@ -194,11 +194,11 @@ export class Assembly {
   async #ask(
     peer: PeerName,
     missing: ReadonlySet<string>,
-    fetched: Map<string, Decoded>,
+    fetched: Fetched,
     signal: AbortSignal,
   ): Promise<void> {
-    const wanted = [...missing].filter((id) => !fetched.has(id)).map((id) => fromHex(id, 32)!)
-    if (wanted.length === 0) return
+    const wanted = [...missing].filter((id) => !fetched.find(id)).map((id) => fromHex(id, 32)!)
+    if (wanted.length === 0 || fetched.isTooLarge) return
     const { clock, electionBy } = this.#dependencies
     const askedAt = clock.monotonic()
     let bytes = 0
@@ -206,11 +206,12 @@ export class Assembly {
       for await (const offered of this.#transactions.ask(peer, wanted, signal)) {
         if (bytes === 0) this.#noteAnswer(peer, clock.monotonic() - askedAt)
         bytes += offered.bytes.length
-        const decoded = decodeSparingWithId(offered.bytes, electionBy)
+        // Copies, because a view would keep the peer's whole message in memory.
+        const decoded = decodeSparingWithId(new Uint8Array(offered.bytes), electionBy)
         // The node did not ask for this transaction, or the answer is too long.
         if (!decoded.ok || !missing.has(decoded.value.id) || bytes > MAX_BLOCK_BYTES) return
-        const { accelerator } = offered
-        fetched.set(decoded.value.id, accelerator ? { ...decoded.value, accelerator } : decoded.value)
+        const beside = fitting(decoded.value.transaction, offered.accelerator)
+        fetched.add(beside ? { ...decoded.value, accelerator: new Uint8Array(beside) } : decoded.value)
       }
     } catch (error) {
       if (!(error instanceof NetworkError)) this.#dependencies.onFailure(error)

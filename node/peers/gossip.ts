@@ -10,6 +10,7 @@ import type { Agreement } from '../agreement/agreement.ts'
 import type { AgreementOptions } from '../agreement/validator-sets.ts'
 import { importAnnounced } from '../chain/block-import.ts'
 import type { Committed, CommonParts } from '../chain/chain.ts'
+import { MAX_ACCELERATOR_RATIO } from '../limits.ts'
 import { isNeverValid } from '../pool/entry.ts'
 import type { Pool } from '../pool/pool.ts'
 import type { Sync } from '../sync/sync.ts'
@@ -61,7 +62,11 @@ async function receiveTransactions(
   // without any good one is held against its sender. Otherwise a stranger could make honest nodes refuse each other.
   // The good one may be known here already, so a known transaction counts as good.
   if (bad.length > 0) return bad.length === outcomes.length ? 'reject' : 'ignore'
-  return outcomes.some(({ code }) => code === 'accepted') ? 'accept' : 'ignore'
+  // Gossip forwards a batch as it came. Older releases forward padded ones, so the sender is not at fault.
+  const isPadded = batch.value.some(
+    ({ bytes, accelerator }) => (accelerator?.length ?? 0) > MAX_ACCELERATOR_RATIO * bytes.length,
+  )
+  return !isPadded && outcomes.some(({ code }) => code === 'accepted') ? 'accept' : 'ignore'
 }
 
 async function receiveBlock(

@@ -1,5 +1,6 @@
 /** The pool's entries, the outcomes of offered transactions, and which transactions share a limit. */
 import { toHex, unwrap } from '../../base/index.ts'
+import { EncodedBallot } from '../../election/index.ts'
 import {
   type Decoded,
   decodeSparing,
@@ -35,24 +36,33 @@ export interface PoolEntry extends Decoded {
   readonly isRepeat?: true
 }
 
-/** Whether these entries are less than half of the message of which their bytes are views. Then they would keep far more memory than the pool counts. */
-export function areSparse(entries: readonly PoolEntry[]): boolean {
-  const used = entries.reduce(
-    (sum, { bytes, accelerator }) => sum + bytes.length + (accelerator?.length ?? 0),
-    0,
-  )
-  return entries.some(({ bytes }) => bytes.buffer.byteLength > 2 * used)
+/**
+ * An unchecked accelerator, if it has the right length for a ballot in the form of a known election. That is
+ * at most twice the ballot's length, so each limit on the bytes of transactions also bounds accelerators.
+ */
+export function fitting(
+  transaction: Transaction,
+  accelerator: Uint8Array | undefined,
+): Uint8Array | undefined {
+  if (accelerator === undefined || transaction.kind !== 'ballot') return undefined
+  const { ballot } = transaction
+  return ballot instanceof EncodedBallot && ballot.choiceEighths(accelerator) ? accelerator : undefined
 }
 
-/** The same entry with bytes of its own. */
-export function detached(entry: PoolEntry, electionBy: FindBelenios): PoolEntry {
+/** The entry with bytes of its own. A view would keep its whole message, which the pool does not count. */
+export function detached(
+  entry: PoolEntry,
+  beside: Uint8Array | undefined,
+  electionBy: FindBelenios,
+): PoolEntry {
   const { hash, id, isOurs, slot } = entry
   const bytes = new Uint8Array(entry.bytes)
   // Only ballots refer to their bytes.
   const transaction =
     entry.transaction.kind === 'ballot' ? unwrap(decodeSparing(bytes, electionBy)) : entry.transaction
-  const accelerator = entry.accelerator && new Uint8Array(entry.accelerator)
-  return { transaction, bytes, hash, id, isOurs, slot, accelerator }
+  const accelerator = beside && new Uint8Array(beside)
+  const own = { transaction, bytes, hash, id, isOurs, slot, accelerator }
+  return entry.isRepeat ? { ...own, isRepeat: true } : own
 }
 
 /** Rejections that hold in every state. A peer that forwards such a transaction did not check it. */

@@ -21,9 +21,9 @@ import { EARLY } from './admission.ts'
 import type { Sender } from './arrivals.ts'
 import { candidatesOf } from './candidates.ts'
 import {
-  areSparse,
   type Claim,
   detached,
+  fitting,
   isNeverValid,
   type PoolEntry,
   type PoolOutcome,
@@ -130,7 +130,11 @@ export class Pool {
 
   /** Finds a transaction that waits or is being verified. It may be invalid. */
   find(id: string): Decoded | undefined {
-    return this.#holdings.find(id)?.entry
+    const one = this.#holdings.find(id)
+    if (one === undefined || one.link !== undefined) return one?.entry
+    // Its accelerator is unchecked, and a block may keep it longer than its sender's message lives.
+    const { entry } = one
+    return detached(entry, fitting(entry.transaction, entry.accelerator), this.#electionBy)
   }
 
   /** The transactions that wait, in the order of their arrival. */
@@ -255,9 +259,6 @@ export class Pool {
   }
 
   #settleAll(entries: readonly Held[], results: readonly Verification[], from: string | undefined): void {
-    const valid = entries.filter((_, i) => results[i]!.fault === undefined)
-    if (areSparse(valid.map(({ entry }) => entry)))
-      for (const one of valid) one.entry = detached(one.entry, this.#electionBy)
     for (const [i, one] of entries.entries()) one.outcome = this.#settle(one, results[i]!, from)
   }
 
@@ -268,8 +269,8 @@ export class Pool {
     const admission = fault ?? (hasMoved ? this.#holdings.admission(entry) : one.admission)
     const outcome = admission.code === 'accepted' ? this.#holdings.placed(entry, admission) : admission
     if (outcome === EARLY) this.#holdings.defer(entry)
-    if (outcome.code === 'accepted')
-      this.#holdings.take(one, accelerator === 'right' ? entry : { ...entry, accelerator: made })
+    const beside = accelerator === 'right' ? entry.accelerator : made
+    if (outcome.code === 'accepted') this.#holdings.take(one, detached(entry, beside, this.#electionBy))
     if (accelerator !== 'wrong') return outcome
     this.#rates.take(from, WRONG_ACCELERATOR_TRANSACTIONS)
     return { ...outcome, hasWrongAccelerator: true }

@@ -13,6 +13,7 @@ import { aBallot, aChain, anOpenElection, beleniosOf, cast } from './ledger-buil
 
 /** Creates a block with this many ballots, both whole and with references. */
 export function aBlockOfBallots(voters: number): {
+  readonly election: ReturnType<typeof beleniosOf>
   readonly whole: WholeBlock
   readonly referring: ReferringBlock
   readonly find: (id: string) => Decoded | undefined
@@ -26,6 +27,7 @@ export function aBlockOfBallots(voters: number): {
   const { block: whole } = buildWholeBlock(chain.state, ballots, time, inputs)
   const known = new Map(ballots.map((ballot) => [ballot.id, ballot]))
   return {
+    election,
     whole,
     referring: unwrap(decodeReferring(encodeReferring(whole))),
     find: (id) => known.get(id),

@@ -1,10 +1,13 @@
 /** A stranger has an honest node forward a batch with a part that this node never verified, and that others refuse. */
 import { strict as assert } from 'node:assert'
-import { createUuid } from '../../../election/index.ts'
-import { encodeTransaction, type Transaction } from '../../../ledger/index.ts'
-import { encodeTransactionBatch, peerNameOf } from '../../../network/index.ts'
+import { unwrap } from '../../../base/index.ts'
+import { acceleratorBytes, createUuid } from '../../../election/index.ts'
+import { encodeTransaction, identified, type Transaction } from '../../../ledger/index.ts'
+import { decodeTransactionBatch, encodeTransactionBatch, peerNameOf } from '../../../network/index.ts'
+import { MAX_ACCELERATOR_RATIO } from '../../../node/limits.ts'
 import { receiveGossip } from '../../../node/peers/gossip.ts'
 import { type Held, outcomesOf } from '../../../node/pool/held.ts'
+import { aBallot, anElection, aQuestion } from '../../support/election/builders.ts'
 import { aDraft, aPreparation, aRoll, privateKeyOf, seededRandom } from '../../support/ledger-builders.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../support/node-chain.ts'
 
@@ -53,6 +56,33 @@ describe('a batch with a good ballot and a forged draft', () => {
     assert.equal((await second.pool.add(ballotOn(first, uuid, 0).bytes, 'stranger', false)).code, 'known')
     assert.equal(await judgeOf(second)('first', batch), 'ignore')
     assert.equal(await judgeOf(second)('stranger', encodeTransactionBatch([{ bytes }])), 'reject')
+  })
+})
+
+describe('a valid transaction with padding in the place of an accelerator', () => {
+  it('is taken, but the padding is neither kept nor passed on, and not held against its sender', async () => {
+    const on = await aNodeChain()
+    const now = on.clock.now()
+    const draft = aDraft({ opensAt: now + 60_000, closesAt: now + 120_000 })
+    const { bytes, id } = identified(aPreparation(on.networkId, draft, aRoll(1)).draft)
+    const batch = encodeTransactionBatch([{ bytes, accelerator: new Uint8Array(100_000) }])
+    const kept = (): unknown[] => [on.pool.find(id)?.bytes.buffer.byteLength, on.pool.find(id)?.accelerator]
+    const adding = on.pool.addMany(unwrap(decodeTransactionBatch(batch)), 'stranger', false)
+    assert.deepEqual(kept(), [bytes.length, undefined], 'while it is verified')
+    assert.equal((await adding)[0]?.code, 'accepted')
+    assert.deepEqual(kept(), [bytes.length, undefined])
+    const other = await aNodeChain()
+    assert.equal(await judgeOf(other)('stranger', batch), 'ignore')
+    assert.equal(other.pool.size, 1)
+  })
+
+  it('differs from every honest ballot by its proportion', () => {
+    const answers = Array.from({ length: 12 }, (_, i) => `answer ${i}`)
+    for (const blank of [false, true]) {
+      const election = anElection({ questions: [aQuestion({ answers, min: 0, max: 12, blank })] })
+      const { length } = encodeTransaction({ kind: 'ballot', ballot: aBallot(election) })
+      assert.ok(acceleratorBytes(election.questions) <= MAX_ACCELERATOR_RATIO * length)
+    }
   })
 })
 

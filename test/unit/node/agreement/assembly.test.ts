@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { fromHex, toHex, unwrap } from '../../../../base/index.ts'
+import { acceleratorBytes } from '../../../../election/index.ts'
 import { type Decoded, identified, type ReferringBlock } from '../../../../ledger/index.ts'
 import { decodeIds } from '../../../../network/index.ts'
 import { Assembly } from '../../../../node/agreement/assembly.ts'
@@ -27,7 +28,10 @@ interface Stage {
 }
 
 /** A node that has what `find` finds. */
-async function aStage(find: (id: string) => Decoded | undefined): Promise<Stage> {
+async function aStage(
+  find: (id: string) => Decoded | undefined,
+  electionKnown?: typeof election,
+): Promise<Stage> {
   const clock = createManualClock(0)
   const hub = createMemoryHub({
     now: () => clock.now(),
@@ -41,6 +45,7 @@ async function aStage(find: (id: string) => Decoded | undefined): Promise<Stage>
     transport,
     logger: SILENT,
     find,
+    electionBy: () => electionKnown,
     nodes: () => transport.peers().map(({ id }) => id),
     onFailure: (error) => failures.push(error),
   })
@@ -62,7 +67,7 @@ async function aStage(find: (id: string) => Decoded | undefined): Promise<Stage>
   return { assembly, clock, failures, peer }
 }
 
-const { whole, referring, find } = aBlockOfBallots(4)
+const { election, whole, referring, find } = aBlockOfBallots(4)
 const [first, second] = whole.transactions
 const without =
   (...missing: readonly Decoded[]) =>
@@ -100,23 +105,47 @@ describe('the assembly of blocks', () => {
     assert.equal(others.length, 0)
   })
 
-  it('gets accelerators with the ballots from peers that can send them', async () => {
-    const { assembly, peer } = await aStage(without(first!, second!))
-    const accelerator = Uint8Array.of(1, 2, 3)
+  it('keeps only accelerators of the right length, and nothing else of the answer', async () => {
+    const { assembly, peer } = await aStage(without(first!, second!), election)
+    const accelerator = new Uint8Array(acceleratorBytes(election.questions))
     const offer: Answer = (ids) =>
       offeredAnswer(
         ids.map((id) => fromHex(id)!),
         async (id) => {
           const known = find(toHex(id))!
-          return known === first ? { bytes: known.bytes, accelerator } : { bytes: known.bytes }
+          return { bytes: known.bytes, accelerator: known === first ? accelerator : new Uint8Array(9000) }
         },
       )
     const asked = await peer('bearer', offer, 'offered')
     const block = await assembly.complete(referring, 'bearer')
     assert.ok(block)
-    const found = [first, second].map((one) => block.transactions.find(({ id }) => id === one!.id))
-    assert.deepEqual(found, [{ ...first, accelerator }, second])
+    const found = [first, second].map((one) => block.transactions.find(({ id }) => id === one!.id)!)
+    assert.deepEqual(
+      found.map((one) => [one.bytes.buffer.byteLength, one.accelerator?.buffer.byteLength]),
+      [
+        [first!.bytes.length, accelerator.length],
+        [second!.bytes.length, undefined],
+      ],
+    )
     assert.equal(asked.length, 1)
+  })
+
+  it("does not forget what it fetched for a cheat's repeats and other blocks", async () => {
+    const { assembly, peer } = await aStage(without(first!, second!))
+    const asked = await peer('bearer', async function* (ids) {
+      yield* honest(ids.slice(0, 1))
+    })
+    assert.equal(await assembly.complete(referring, 'bearer'), undefined)
+    const junk = identified(aPreparation(new Uint8Array(32), aDraft(), aRoll(1)).draft)
+    await peer('cheat', async function* () {
+      yield junk.bytes
+    })
+    const askedBefore = asked.length
+    const items = [junk.id, '09'.repeat(32)]
+    for (const id of [referring.id, 'a', 'b', 'c', 'd'])
+      await assembly.complete({ ...referring, id, items }, 'cheat')
+    assert.deepEqual(await assembly.complete(referring, 'bearer'), whole)
+    assert.deepEqual([askedBefore, asked.at(-1)!.length], [1, 1])
   })
 
   it('fetches once what several peers bring, where they refer to the same', async () => {

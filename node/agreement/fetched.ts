@@ -1,0 +1,69 @@
+/** What peers have sent for blocks that are still incomplete, and the limits on it. */
+import { RecentMap } from '../../base/index.ts'
+import { type Decoded, MAX_BLOCK_BYTES } from '../../ledger/index.ts'
+import type { PeerName } from '../../network/index.ts'
+import { MAX_PARTIAL_BLOCKS_PER_PEER, MAX_PARTIAL_KEPT_PEERS, MAX_PARTIAL_STRANGERS } from '../limits.ts'
+
+/** The transactions that all peers together have sent for one block. */
+export class Fetched {
+  readonly #byId = new Map<string, Decoded>()
+  #bytes = 0
+
+  get count(): number {
+    return this.#byId.size
+  }
+
+  /** The block names each of them, so no further answer can make it valid. */
+  get isTooLarge(): boolean {
+    return this.#bytes > MAX_BLOCK_BYTES
+  }
+
+  find(id: string): Decoded | undefined {
+    return this.#byId.get(id)
+  }
+
+  add(one: Decoded): void {
+    if (this.isTooLarge || this.#byId.has(one.id)) return
+    this.#byId.set(one.id, one)
+    this.#bytes += one.bytes.length
+  }
+}
+
+/**
+ * Keeps what was fetched in vain, so that a block's next sender is asked only for the rest. Each sender has
+ * its own places, so a peer can replace only what was fetched for itself. Strangers displace no kept peer.
+ */
+export class PartialBlocks {
+  readonly #ofKept = new RecentMap<RecentMap<Fetched>>(MAX_PARTIAL_KEPT_PEERS)
+  readonly #ofStrangers = new RecentMap<RecentMap<Fetched>>(MAX_PARTIAL_STRANGERS)
+
+  keep(blockId: string, fetched: Fetched, senders: Iterable<PeerName>, areKept: boolean): void {
+    if (fetched.count === 0) return
+    const places = areKept ? this.#ofKept : this.#ofStrangers
+    for (const sender of senders) {
+      const blocks = places.get(sender) ?? new RecentMap<Fetched>(MAX_PARTIAL_BLOCKS_PER_PEER)
+      if (fetched.isTooLarge) blocks.delete(blockId)
+      else blocks.set(blockId, fetched)
+      places.set(sender, blocks)
+    }
+  }
+
+  /** Returns the missing transactions that any sender has brought. Their ids prove them. */
+  resume(blockId: string, missing: ReadonlySet<string>): Fetched {
+    const fetched = new Fetched()
+    for (const earlier of new Set(this.#all().flatMap((blocks) => blocks.get(blockId) ?? [])))
+      for (const id of missing) {
+        const found = earlier.find(id)
+        if (found !== undefined) fetched.add(found)
+      }
+    return fetched
+  }
+
+  forget(blockId: string): void {
+    for (const blocks of this.#all()) blocks.delete(blockId)
+  }
+
+  #all(): readonly RecentMap<Fetched>[] {
+    return [...this.#ofKept.entries(), ...this.#ofStrangers.entries()].map(([, blocks]) => blocks)
+  }
+}

@@ -91,3 +91,16 @@ function printable(bytes: Uint8Array): string {
   const text = fromUtf8(bytes.subarray(0, MAX_DETAIL_BYTES)) ?? ''
   return text.replaceAll(/\p{C}/gu, ' ').trim() || 'the peer refused without a reason'
 }
+
+/** Makes each chunk in a turn and passes it on in another, because the disk or the reader may come between. */
+export async function* inTurns(
+  answer: () => AsyncIterable<Uint8Array>,
+  turn: () => Promise<void>,
+): AsyncGenerator<Uint8Array> {
+  await turn()
+  for await (const chunk of answer()) {
+    await turn()
+    yield chunk
+    await turn()
+  }
+}

@@ -20,6 +20,9 @@ export interface Reading {
   pipePeerReadStream(peer: object, frames: Frames): Promise<void>
 }
 
+/** A peer has one stream, but each stream that it has replaced can leave a waiting frame behind. */
+const MAX_WAITING_STREAMS = 4
+
 /**
  * `onBroken` gets a peer whose stream was cut for a bad frame. The rate of frames is no fault, because others can
  * make an honest node send many, such as IDONTWANT.
@@ -31,6 +34,8 @@ export function meterFrames(
 ): void {
   assert(typeof pubsub.createInboundStream === 'function', 'gossipsub has a method that takes streams')
   assert(typeof pubsub.pipePeerReadStream === 'function', 'gossipsub has a method that reads frames')
+  /** The streams of each peer that wait for a turn. */
+  const waiting = new Map<PeerName, Set<Stream>>()
 
   async function* metered(from: PeerName, stream: Stream, frames: Frames): Frames {
     const cut = (reason: string, isFault: boolean): void => {
@@ -54,9 +59,14 @@ export function meterFrames(
       framesLeft = limits.MAX_FRAMES_AFTER_CLOSE
     })
     for await (const frame of frames) {
+      const streams = waiting.get(from) ?? new Set()
+      if (streams.size >= MAX_WAITING_STREAMS) return cut('too many gossip streams wait', false)
+      waiting.set(from, streams.add(stream))
       isWaiting = true
       await takeTurn(from, 'frames')
       isWaiting = false
+      streams.delete(stream)
+      if (streams.size === 0) waiting.delete(from)
       if (isFull() || --framesLeft < 0) return
       const bytes = frame.subarray()
       unread -= prefixBytes(bytes.length) + bytes.length

@@ -5,7 +5,7 @@ import { assert } from '../base/index.ts'
 import { type AddressBook, createAddressBook } from './address-book.ts'
 import { parseAddress } from './addresses.ts'
 import { createAdmission, refuseBusy } from './admission.ts'
-import { isTheirFault } from './answers.ts'
+import { inTurns, isTheirFault } from './answers.ts'
 import { keepConnected } from './bootstrap.ts'
 import { sleep } from './deadline.ts'
 import { EARLY } from './early-streams.ts'
@@ -17,7 +17,7 @@ import { BROKEN_FRAME_POINTS, GOSSIP_CHECK_MS, REJECTED_MESSAGE_POINTS } from '.
 import { Membership } from './membership.ts'
 import { protocolId } from './names.ts'
 import { watchPeers } from './pings.ts'
-import { ask, inTurns, serve } from './request-response.ts'
+import { ask, serve } from './request-response.ts'
 import { createScores, type Scores } from './scores.ts'
 import { monotonic, protocolLimits } from './tuning.ts'
 import {
@@ -69,7 +69,7 @@ class Libp2pHost implements Libp2pTransport {
   readonly #kept = new Map<PeerName, AbortController>()
   readonly isKept: IsKept = (peer) => this.#kept.has(peer)
   /** A host without gossip is a client, which need not share its thread. */
-  readonly takeTurn: TakeTurn = (peer, work) => this.#gossip?.takeTurn(peer, work) ?? Promise.resolve()
+  readonly takeTurn: TakeTurn = (...turn) => this.#gossip?.takeTurn(...turn) ?? Promise.resolve()
   readonly #members: Membership
   readonly #gossip: Gossip | undefined
   readonly #stopping = new AbortController()
@@ -222,11 +222,11 @@ class Libp2pHost implements Libp2pTransport {
           const from = connection.remotePeer.toString()
           let isAdmitted = false
           // A request takes its place only when it has arrived, because its sender decides how long that takes.
-          const admit: RequestHandler = (...request) => {
+          const admit: RequestHandler = (_, request, ended) => {
             isAdmitted = admission.enter(from)
             return inTurns(
-              () => (isAdmitted ? handler : refuseBusy)(...request),
-              () => this.takeTurn(from, 'requests'),
+              () => (isAdmitted ? handler : refuseBusy)(from, request, ended),
+              () => this.takeTurn(from, 'requests', ended),
             )
           }
           this.#members.wasOfUse(from)

@@ -66,18 +66,6 @@ export async function* ask(
   }
 }
 
-/** Begins an answer in a turn, and passes on each of its chunks in another. */
-export async function* inTurns(
-  answer: () => AsyncIterable<Uint8Array>,
-  turn: () => Promise<void>,
-): AsyncGenerator<Uint8Array> {
-  await turn()
-  for await (const chunk of answer()) {
-    await turn()
-    yield chunk
-  }
-}
-
 export interface Served {
   readonly from: PeerName
   readonly handler: RequestHandler

@@ -1,6 +1,8 @@
 /**
- * Shares the node's only thread among its peers by the time that they use (start-time fair queueing: Goyal, Vin
- * and Cheng, 1996). No work is refused, and none waits while the thread is free.
+ * Shares the node's only thread among its peers and web visitors by the time that they use (start-time fair
+ * queueing: Goyal, Vin and Cheng, 1996). No work is refused, and none waits while the thread is free.
+ * So each caller limits its waiting turns. A caller that frees a place when a request ends passes the
+ * request's signal.
  *
  * Each peer has a line for each kind of work. The line that has used the least time goes next, so costly work
  * delays only its own line. Peer ids cost nothing, so all peers that are not kept share one half of the time.
@@ -9,6 +11,7 @@
  * socket, the disk or another thread. Costly work after such a wait must take another turn.
  */
 import { RecentMap } from '../base/index.ts'
+import { abortedBy } from './deadline.ts'
 import { MAX_CHARGE_MS, MAX_SLICE_MS, MAX_THREAD_LINES, MIN_SLICE_MS } from './limits.ts'
 import { monotonic } from './tuning.ts'
 import type { IsKept, TakeTurn } from './types.ts'
@@ -16,7 +19,7 @@ import type { IsKept, TakeTurn } from './types.ts'
 interface Line {
   /** Milliseconds, on the scale of its group. */
   used: number
-  readonly waiting: (() => void)[]
+  readonly waiting: Set<() => void>
 }
 
 /** The lines of the kept peers, or those of all others. */
@@ -26,11 +29,24 @@ class Group {
   readonly #usedByIdle = new RecentMap<number>(MAX_THREAD_LINES)
   /** The time that a line would have used if it had always been busy. An idle line saves up nothing. */
   #level = 0
+  #running: Line | undefined
 
   add(key: string, begin: () => void): void {
-    const line = this.busy.get(key)
-    if (line !== undefined) line.waiting.push(begin)
-    else this.busy.set(key, { used: Math.max(this.#level, this.#usedByIdle.get(key) ?? 0), waiting: [begin] })
+    const line = this.busy.get(key) ?? {
+      used: Math.max(this.#level, this.#usedByIdle.get(key) ?? 0),
+      waiting: new Set(),
+    }
+    line.waiting.add(begin)
+    this.busy.set(key, line)
+  }
+
+  /** Removes a turn that still waits. Its line keeps the time that it has used. */
+  remove(key: string, begin: () => void): void {
+    const line = this.busy.get(key)!
+    line.waiting.delete(begin)
+    if (line.waiting.size > 0 || line === this.#running) return
+    this.busy.delete(key)
+    this.#usedByIdle.set(key, line.used)
   }
 
   /** Begins the next turn, and returns the key of its line. */
@@ -39,7 +55,10 @@ class Group {
     for (const entry of this.busy) if (next === undefined || entry[1].used < next[1].used) next = entry
     const [key, line] = next!
     this.#level = Math.max(this.#level, line.used)
-    line.waiting.shift()!()
+    const [begin] = line.waiting
+    line.waiting.delete(begin!)
+    this.#running = line
+    begin!()
     return key
   }
 
@@ -48,8 +67,9 @@ class Group {
     line.used += tookMs
     // Otherwise a series of new peer ids would always be ahead of a line that has had a turn.
     this.#level += tookMs / this.busy.size
+    this.#running = undefined
     this.busy.delete(key)
-    if (line.waiting.length > 0) this.busy.set(key, line)
+    if (line.waiting.size > 0) this.busy.set(key, line)
     else this.#usedByIdle.set(key, line.used)
   }
 }
@@ -86,10 +106,21 @@ export function shareThread(isKept: IsKept, now: () => number = monotonic): Take
     isRunning = false
   }
 
-  return (peer, work) =>
-    new Promise((begin) => {
+  return (peer, work, signal) =>
+    new Promise((resolve, reject) => {
+      if (signal?.aborted) return reject(abortedBy(signal, work))
       const group = isKept(peer) ? kept : others
-      group.add(`${work} ${peer}`, begin)
+      const key = `${work} ${peer}`
+      const begin = (): void => {
+        signal?.removeEventListener('abort', giveUp)
+        resolve()
+      }
+      const giveUp = (): void => {
+        group.remove(key, begin)
+        reject(abortedBy(signal!, work))
+      }
+      signal?.addEventListener('abort', giveUp, { once: true })
+      group.add(key, begin)
       if (!isRunning) void run()
     })
 }

@@ -31,8 +31,11 @@ export type IsKept = (peer: PeerName) => boolean
 
 /** The kinds of work that a peer causes. `answers` are its answers to our requests. */
 export type Work = Topic | 'frames' | 'requests' | 'answers'
-/** Resolves when it is this peer's turn on the thread. The time until the caller next waits counts as the peer's. */
-export type TakeTurn = (peer: PeerName, work: Work) => Promise<void>
+/**
+ * Resolves when it is this peer's turn on the thread. The time until the caller next waits counts as the
+ * peer's. If the signal is aborted first, the turn leaves its line and fails with a `NetworkError`.
+ */
+export type TakeTurn = (peer: PeerName, work: Work, signal?: AbortSignal) => Promise<void>
 
 export interface Peer {
   readonly id: PeerName

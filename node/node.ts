@@ -156,7 +156,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   const validatorSets = new ValidatorSets(keys.validator && createSigner(keys.validator), chain)
   const network = { networkId, validatorSets }
   const upgrades = new UpgradeWatch(chain, logger)
-  const pool = new Pool({}, { chain, verifier, clock, meter })
+  const pool = new Pool({}, { chain, verifier, clock, meter, transport })
   const common = { clock, chain, pool, transport, logger, onFailure }
   const publish = publisherOn(transport, logger)
   const ownTransactions = new OwnTransactions({ clock, pool, publish })

@@ -36,12 +36,12 @@ export const MAX_HELD_BYTES: number = 64 * 1024 * 1024
 /** How many of them one host may use: thousands of ballots. */
 export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
 /**
- * The lines in which questions wait, so that a line moves on within its patience. Short ones are answered from the node's memory, a few in a row before agreement
- * has its turn. Ballots wait for their verification, many together. Long ones go as fast as they are read. The node itself gives archives to sixteen readers, and takes
+ * The lines in which questions wait, so that a line moves on within its patience. Short ones are answered from the node's memory, and one host has at most half
+ * of their places. Ballots wait for their verification, many together. Long ones go as fast as they are read. The node itself gives archives to sixteen readers, and takes
  * the place of a slow one, so this line must let more through.
  */
 export const QUESTION_LINES = {
-  short: { atOnce: 4, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },
+  short: { atOnce: 8, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },
   ballots: { atOnce: 512, atOncePerHost: 256, waiting: 4096, waitingPerHost: 2048 },
   long: { atOnce: 64, atOncePerHost: 8, waiting: 256, waitingPerHost: 64 },
 } as const

@@ -1,5 +1,5 @@
 /** The node's side of requests over HTTP: which protocols browsers may use, and the body of an answer. */
-import { answerFrames } from '../answers.ts'
+import { answerFrames, inTurns } from '../answers.ts'
 import { createDeadline } from '../deadline.ts'
 import { PROTOCOL_LIMITS } from '../protocols.ts'
 import type { Protocol, RequestHandler, Transport } from '../types.ts'
@@ -17,7 +17,7 @@ export type Answerer = (
   ...request: Parameters<RequestHandler>
 ) => ReturnType<RequestHandler>
 
-/** A transport whose handlers also answer requests that come another way. */
+/** A transport whose handlers also answer requests that come another way, in turns on its thread. */
 export function withAnswerer<T extends Transport>(
   transport: T,
 ): { readonly transport: T; readonly answer: Answerer } {
@@ -27,10 +27,15 @@ export function withAnswerer<T extends Transport>(
     handlers.set(protocol, handler)
     handle(protocol, handler)
   }
-  const answer: Answerer = (protocol, ...request) => {
+  const answer: Answerer = (protocol, from, request, signal) => {
     const handler = handlers.get(protocol)
     if (handler === undefined) throw new Error(`nothing answers ${protocol} yet`)
-    return handler(...request)
+    // One host may have hundreds of submissions under way. Its questions must not hold places behind them.
+    const work = protocol === 'submit' ? 'transactions' : 'requests'
+    return inTurns(
+      () => handler(from, request, signal),
+      async () => transport.takeTurn?.(from, work, signal),
+    )
   }
   return { transport, answer }
 }

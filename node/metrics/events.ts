@@ -155,7 +155,7 @@ export function meteredTransport(transport: Transport, instruments: Instruments)
     stop: () => transport.stop(),
     peers: () => transport.peers(),
     isKept: (peer) => transport.isKept?.(peer) === true,
-    takeTurn: async (peer, work) => transport.takeTurn?.(peer, work),
+    takeTurn: async (...turn) => transport.takeTurn?.(...turn),
     dial: (address, signal) => transport.dial(address, signal),
     penalise: (peer, points, reason) => transport.penalise(peer, points, reason),
     subscribe: (topic, handler) =>

@@ -90,7 +90,9 @@ function serveChain(dependencies: ResponderDependencies): void {
   })
   const submissions = new Submissions(dependencies)
   transport.handle('submit', async function* (from, request, signal) {
-    yield encodeOutcomes(await submissions.take(accepted(decodeTransactionBatch(request)), from, signal))
+    const outcomes = await submissions.take(accepted(decodeTransactionBatch(request)), from, signal)
+    await transport.takeTurn?.(from, 'transactions', signal)
+    yield encodeOutcomes(outcomes)
   })
   transport.handle('acts', async function* (_from, request) {
     const { uuid, from } = accepted(decodeActsRequest(request))

@@ -32,6 +32,8 @@ export const BUSY: PoolOutcome = {
   detail: 'the pool, or the share of this election or sender, is full',
 }
 export const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
+/** Not `malformed`, because a relay that is over its budget can forward such a batch for a good transaction. */
+export const UNREAD: PoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
 export const OVER_BUDGET: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
 
 export async function outcomesOf(received: readonly Received[]): Promise<readonly PoolOutcome[]> {

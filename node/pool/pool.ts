@@ -4,7 +4,7 @@
  * gossip, proposal and execution together verify a ballot once.
  */
 import { assert, RecentMap } from '../../base/index.ts'
-import type { Decoded, FindBelenios, Rejection } from '../../ledger/index.ts'
+import type { Decoded, FindBelenios, Rejection, Transaction } from '../../ledger/index.ts'
 import { beleniosElection, carried, decodeSparing } from '../../ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
@@ -29,7 +29,7 @@ import {
   type PoolOutcome,
   slotOf,
 } from './entry.ts'
-import { BUSY, type Held, KNOWN, OVER_BUDGET, outcomesOf, type Received } from './held.ts'
+import { BUSY, type Held, KNOWN, OVER_BUDGET, outcomesOf, type Received, UNREAD } from './held.ts'
 import { Holdings } from './holdings.ts'
 import { Rates } from './rates.ts'
 import type { PoolLimits, PoolSpace } from './space.ts'
@@ -44,6 +44,9 @@ const LIMITS: PoolLimits = {
   /** When so many ballots wait for verification, clients get the answer `busy`. */
   maxSubmitted: MAX_SUBMITTED_JOBS,
 }
+
+/** After this many malformed transactions, the rest of a batch is not read. Each costs an exception. */
+const MAX_MALFORMED = 16
 
 export interface PoolDependencies extends VerificationDependencies {
   readonly meter: Meter
@@ -182,8 +185,17 @@ export class Pool {
     const arriving: Held[] = []
     // A loop, because V8 drops the optimised code of a callback at each full collection, and this one would contain all checks.
     const received: Received[] = []
+    let malformed = 0
     try {
-      for (const offered of all) received.push(this.#receive(offered, from, isOurs, isPaid, arriving))
+      for (const offered of all) {
+        const form = malformed < MAX_MALFORMED ? decodeSparing(offered.bytes, this.#electionBy) : undefined
+        if (form === undefined) received.push(UNREAD)
+        else if (form.ok) received.push(this.#receive(form.value, offered, from, isOurs, isPaid, arriving))
+        else {
+          malformed += 1
+          received.push(isPaid ? form.error : OVER_BUDGET)
+        }
+      }
     } catch (error) {
       this.#holdings.leave(arriving, from)
       return Promise.reject(error)
@@ -205,15 +217,13 @@ export class Pool {
 
   /** Returns the outcome if it is clear at once. Otherwise returns the transaction that is being verified, which is added to `arriving` if it is new. */
   #receive(
+    transaction: Transaction,
     { bytes, accelerator }: OfferedTransaction,
     from: Sender,
     isOurs: boolean,
     isPaid: boolean,
     arriving: Held[],
   ): Received {
-    const form = decodeSparing(bytes, this.#electionBy)
-    if (!form.ok) return isPaid ? form.error : OVER_BUDGET
-    const transaction = form.value
     // Check capacity before costly work, because under overload most transactions are refused and sent again.
     const hasRoom = isPaid && this.#space.mayArrive(transaction, bytes.length, from, isOurs)
     const minimumOf = hasRoom ? undefined : this.#space.shares.groupOf(transaction)

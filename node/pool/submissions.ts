@@ -6,9 +6,10 @@
  *
  * Gossip does not pass this line, and can use up its common places. Then the line holds back only the ballots of
  * shares that have their part of the places. While the verifier is busy, it serves only minimums (`space.ts`).
- * The transactions of one request keep their order.
+ * The transactions of one request keep their order. Each part goes to the pool in its client's turn on the
+ * thread (`network/thread.ts`).
  */
-import type { OfferedTransaction, PeerName } from '../../network/index.ts'
+import type { OfferedTransaction, PeerName, Transport } from '../../network/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
 import {
@@ -28,6 +29,7 @@ export interface SubmissionsDependencies {
   readonly clock: Clock
   readonly chain: Pick<Chain, 'onCommit'>
   readonly pool: Pick<Pool, 'ballots' | 'verifying' | 'addMany' | 'claimOf' | 'placesOf' | 'hasMinimum'>
+  readonly transport?: Pick<Transport, 'takeTurn'>
 }
 
 /** A request in the line. */
@@ -41,7 +43,6 @@ interface Waiting {
   readonly parts: Promise<readonly PoolOutcome[]>[]
   /** The claim of its next transaction, if the line has read it. */
   claim: Claim | undefined
-  readonly leave: () => void
 }
 
 const BUSY: PoolOutcome = { code: 'busy', detail: 'the network gets more than it can process; try again' }
@@ -51,15 +52,21 @@ const MAX_VERIFYING = Math.floor((MAX_SUBMITTED_JOBS * ROOM_SHARE) / (ROOM_SHARE
 
 export class Submissions {
   readonly #dependencies: SubmissionsDependencies
-  readonly #line = new Set<Waiting>()
+  /** Number of requests in the line. */
+  #length = 0
+  /** The requests that wait for a place, each with the function that lets it go on. */
+  readonly #sleeping = new Map<Waiting, () => void>()
   /** Number of transactions in each of the last blocks. */
   #blocks: readonly number[] = []
+  /** Maximum number of ballots that wait for a block. */
+  #most = MIN_WAITING_TRANSACTIONS
   #timer: Timer | undefined
 
   constructor(dependencies: SubmissionsDependencies) {
     this.#dependencies = dependencies
     dependencies.chain.onCommit(({ block }) => {
       this.#blocks = [...this.#blocks, block.transactions.length].slice(-WAITING_BLOCKS_MEMORY)
+      this.#most = Math.max(MIN_WAITING_TRANSACTIONS, WAITING_BLOCKS * Math.max(...this.#blocks))
     })
   }
 
@@ -69,58 +76,92 @@ export class Submissions {
     from: PeerName,
     signal?: AbortSignal,
   ): Promise<readonly PoolOutcome[]> {
-    const parts: Waiting['parts'] = []
-    await new Promise<void>((resolve) => {
-      const leave = (): void => {
-        signal?.removeEventListener('abort', leave)
-        this.#line.delete(one)
-        resolve()
-      }
-      const until = this.#dependencies.clock.monotonic() + SUBMISSION_PATIENCE_MS
-      const one: Waiting = { from, batch, until, taken: 0, parts, claim: undefined, leave }
-      signal?.addEventListener('abort', leave, { once: true })
-      this.#line.add(one)
+    const { clock } = this.#dependencies
+    const until = clock.monotonic() + SUBMISSION_PATIENCE_MS
+    const one: Waiting = { from, batch, until, taken: 0, parts: [], claim: undefined }
+    this.#length += 1
+    try {
       // If a timer runs, earlier requests are still waiting.
-      if (this.#timer === undefined) this.#serve()
-    })
-    const outcomes = (await Promise.all(parts)).flat()
+      let isServed = this.#timer === undefined && this.#serve(one)
+      while (one.taken < batch.length && clock.monotonic() < until) {
+        if (!isServed) await this.#sleep(one, signal)
+        if (!(await this.#getsTurn(from, signal))) break
+        isServed = this.#serve(one)
+      }
+    } finally {
+      this.#length -= 1
+    }
+    const outcomes = (await Promise.all(one.parts)).flat()
     return [...outcomes, ...batch.slice(outcomes.length).map(() => BUSY)]
   }
 
-  /** Whether the next transaction of a request may come although the common places are used up. */
-  #mayPass(one: Waiting, most: number): boolean {
-    const { pool } = this.#dependencies
-    const next = one.batch[one.taken]
-    one.claim ??= next && pool.claimOf(next.bytes)
-    // An empty request or a malformed transaction needs no place.
-    if (one.claim === undefined) return true
-    if (pool.verifying < MAX_VERIFYING && pool.verifying < pool.placesOf(one.claim, most)) return true
-    return pool.hasMinimum(one.claim, one.from)
+  /** Waits for the client's turn on the thread. Returns false if the client leaves first. */
+  async #getsTurn(from: PeerName, signal: AbortSignal | undefined): Promise<boolean> {
+    await this.#dependencies.transport?.takeTurn?.(from, 'transactions', signal).catch(() => undefined)
+    return signal?.aborted !== true
   }
 
-  /** Serves the requests that have places, and looks again soon if others still wait. */
-  #serve(): void {
-    const { clock, pool } = this.#dependencies
-    this.#timer = undefined
-    const most = Math.max(MIN_WAITING_TRANSACTIONS, WAITING_BLOCKS * Math.max(0, ...this.#blocks))
-    // Waiting drafts and rolls do not count, or they could keep voters out.
-    let places = Math.min(most - pool.ballots, MAX_VERIFYING) - pool.verifying
-    // The loop also reaches requests that go back to the end of the line.
-    for (const one of this.#line) {
-      if (places <= 0 && !this.#mayPass(one, most)) continue
-      // Verifying many at once costs less for each, so a request takes turns only if others wait.
-      const turn = this.#line.size === 1 ? one.batch.length : SUBMISSION_TURN
-      const part = one.batch.slice(one.taken, one.taken + Math.max(1, Math.min(turn, places)))
-      one.taken += part.length
-      one.claim = undefined
-      places -= part.length
-      one.parts.push(pool.addMany(part, one.from, true))
-      this.#line.delete(one)
-      if (one.taken < one.batch.length) this.#line.add(one)
-      else one.leave()
+  /** The free common places. Waiting drafts and rolls do not count, or they could keep voters out. */
+  #places(): number {
+    const { pool } = this.#dependencies
+    return Math.min(this.#most - pool.ballots, MAX_VERIFYING) - pool.verifying
+  }
+
+  /** Whether the next transaction of a request may come although the common places are used up. */
+  #mayPass({ claim, from }: Waiting): boolean {
+    const { pool } = this.#dependencies
+    // An empty request or a malformed transaction needs no place.
+    if (claim === undefined) return true
+    if (pool.verifying < MAX_VERIFYING && pool.verifying < pool.placesOf(claim, this.#most)) return true
+    return pool.hasMinimum(claim, from)
+  }
+
+  /** Gives the next part of a request to the pool. Returns false if there is no place for it. */
+  #serve(one: Waiting): boolean {
+    const { pool } = this.#dependencies
+    const places = this.#places()
+    if (places <= 0) {
+      const next = one.batch[one.taken]
+      one.claim ??= next && pool.claimOf(next.bytes)
+      if (!this.#mayPass(one)) return false
     }
-    const now = clock.monotonic()
-    for (const one of this.#line) if (one.until <= now) one.leave()
-    if (this.#line.size > 0) this.#timer = clock.setTimer(SUBMISSION_LOOK_MS, () => this.#serve())
+    // Verifying many at once costs less for each, so a request takes turns only if others wait.
+    const turn = this.#length === 1 ? one.batch.length : SUBMISSION_TURN
+    const part = one.batch.slice(one.taken, one.taken + Math.max(1, Math.min(turn, places)))
+    one.taken += part.length
+    one.claim = undefined
+    const outcomes = pool.addMany(part, one.from, true)
+    // `take` passes on a failure only when the request has left the line.
+    outcomes.catch(() => undefined)
+    one.parts.push(outcomes)
+    return true
+  }
+
+  /** Resolves when a request may have a place, has waited too long, or is cancelled. */
+  #sleep(one: Waiting, signal: AbortSignal | undefined): Promise<void> {
+    return new Promise((resolve) => {
+      if (signal?.aborted) return resolve()
+      const wake = (): void => {
+        signal?.removeEventListener('abort', wake)
+        this.#sleeping.delete(one)
+        resolve()
+      }
+      signal?.addEventListener('abort', wake, { once: true })
+      this.#sleeping.set(one, wake)
+      this.#lookSoon()
+    })
+  }
+
+  /** The timer runs outside all turns, so it only wakes requests and reads none of their transactions. */
+  #lookSoon(): void {
+    const { clock } = this.#dependencies
+    this.#timer ??= clock.setTimer(SUBMISSION_LOOK_MS, () => {
+      this.#timer = undefined
+      const hasPlaces = this.#places() > 0
+      const now = clock.monotonic()
+      for (const [one, wake] of this.#sleeping)
+        if (hasPlaces || one.until <= now || this.#mayPass(one)) wake()
+      if (this.#sleeping.size > 0) this.#lookSoon()
+    })
   }
 }

@@ -9,6 +9,7 @@ import {
   type TransactionKind,
   verifyTransaction,
 } from '../../ledger/index.ts'
+import type { Transport } from '../../network/index.ts'
 import type { Chain, CommonParts } from '../chain/chain.ts'
 import { MAX_VERIFIER_BATCH } from '../limits.ts'
 import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
@@ -18,6 +19,7 @@ import type { Held } from './held.ts'
 
 export interface VerificationDependencies extends Pick<CommonParts, 'clock' | 'chain'> {
   readonly verifier: BallotVerifier
+  readonly transport?: Pick<Transport, 'takeTurn'>
 }
 
 /** The result for a transaction, and for the accelerator of a ballot. */
@@ -90,10 +92,11 @@ export function verifyEntries<T extends Pick<Held, 'entry' | 'minimumOf'>>(
 async function verifyOther(
   entry: PoolEntry,
   from: Sender,
-  { chain, clock }: VerificationDependencies,
+  { chain, clock, transport }: VerificationDependencies,
 ): Promise<Verification> {
   const { transaction, id } = entry
   if (!chain.isVerified(id)) {
+    if (from !== undefined && transport !== undefined) await transport.takeTurn?.(from, 'transactions')
     // A block may have come since the pool's cheap checks, on which the verification relies.
     const state = chain.state()
     const checked = checkTransaction(state, transaction, Math.max(clock.now(), state.head.time + 1))

@@ -283,6 +283,13 @@ describe('the pool', () => {
     assert.equal((await on.pool.add(garbage, 'a', false)).code, 'malformed')
   })
 
+  it('T10 stops reading a batch after a few malformed transactions, and does not judge the rest', async () => {
+    const on = await aNodeChain()
+    const outcomes = await on.pool.addMany(Array(64).fill({ bytes: Uint8Array.of(1) }), 'a', false)
+    const codes = outcomes.map(({ code }) => code)
+    assert.deepEqual(codes, [...Array(16).fill('malformed'), ...Array(48).fill('busy')])
+  })
+
   it('T10 is busy when the verifier has no room', async () => {
     const on = await aNodeChain({ maxJobs: 1 })
     const { uuid } = await openElectionOn(on, 3)

@@ -140,9 +140,9 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
         ...(paper && { paper: paperOf(paper) }),
       }
     },
-    prepareLogIn: async ({ election }) => {
+    prepareLogIn: async ({ election, earlierEntry }) => {
       const [{ prepareLogIn }] = await Promise.all([logIns(), platform.loadSecrets?.()])
-      return prepareLogIn(reader(), election)
+      return prepareLogIn(reader(), election, earlierEntry)
     },
     readDesk: async (address) => (await logIns()).readDesk(address, network),
     logInAddress,

@@ -22,9 +22,13 @@ export interface Count {
 
 /**
  * Yields the count of the counting files, and then the counts of at least two desks in which one or two desks have
- * another file or none.
+ * another file or none. `fitting` returns the entries that have room on the rolls.
  */
-export function* countsOf(valid: readonly Found[], sources: readonly Source[]): Iterable<Count> {
+export function* countsOf(
+  valid: readonly Found[],
+  sources: readonly Source[],
+  fitting: (entries: readonly Found[]) => readonly Found[],
+): Iterable<Count> {
   const numbers = [...sources.keys()]
   const counting = numbers.filter((file) => sources[file]!.isCounting)
   const changes = numbers.map((file) => ({ desk: sources[file]!.registrar, file }))
@@ -43,7 +47,7 @@ export function* countsOf(valid: readonly Found[], sources: readonly Source[]): 
     if (files !== counting && files.length < 2) continue
     const { standing } = standingEntries(heldIn(valid, files), files.length)
     const hasEarlyFile = files.some((file) => sources[file]!.isEarly && !counting.includes(file))
-    yield { entries: standing, hasEarlyFile }
+    yield { entries: fitting(standing), hasEarlyFile }
   }
 }
 

@@ -14,6 +14,7 @@ import { readRegister } from '../office/voters/register.ts'
 import { readRoll } from '../office/voters/roll.ts'
 import type { Enrollee } from './merge.ts'
 import type { Listed, People } from './people.ts'
+import { exchangesOf, type Terms } from './terms.ts'
 
 /** The letters for one roll. */
 export interface LetterRoll {
@@ -100,6 +101,21 @@ function requireNewKeys(
       if (owners.get(toHex(credential)) !== person) requireFree(election, credential)
       owners.set(toHex(credential), person)
     }
+}
+
+/** Counts the letters for each exchange, by its id (UUID). */
+export async function countLetters(
+  options: readonly string[],
+  terms: Terms,
+  people: People,
+): Promise<ReadonlyMap<string, number>> {
+  const exchanges = exchangesOf(terms)
+  const counts = new Map<string, number>()
+  if (exchanges.size === 0 || options.length === 0) return counts
+  const empty = new Map([...exchanges.keys()].map((uuid) => [uuid, []]))
+  for (const one of await readLetters(options, empty, people, exchanges))
+    counts.set(one.election, (counts.get(one.election) ?? 0) + one.people.length + one.unnamed.length)
+  return counts
 }
 
 function holderProblem(

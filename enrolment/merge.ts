@@ -14,6 +14,7 @@ import { EntryCheck, readEntry } from './entry.ts'
 import { type EvidenceHead, readEntries, readHead } from './evidence.ts'
 import { DESK_NOTES_MAX } from './limits.ts'
 import { quoted, withAgreedNames } from './names.ts'
+import { capGroups } from './overfull.ts'
 import { type Listed, missingColumn, People } from './people.ts'
 import { type Found, standingEntries } from './standing.ts'
 import { exchangesOf, type Terms, termsText } from './terms.ts'
@@ -40,6 +41,7 @@ export interface MergeFault {
     | 'log-in-used'
     | 'ticket-shared'
     | 'other-group'
+    | 'group-full'
   /** The registrar of the desk, if it concerns one. */
   readonly desk?: string
   readonly detail: string
@@ -69,6 +71,8 @@ export interface MergeSteps {
   readonly registrars?: readonly string[] | undefined
   /** Names the registrar with this key, if the caller has read the names from the network. */
   readonly registrarName?: ((key: string) => string) | undefined
+  /** Counts the letters for each exchange, by its id (UUID). They need room on its roll, too. */
+  readonly countLetters?: (terms: Terms, people: People) => Promise<ReadonlyMap<string, number>>
 }
 
 /** The merged files, and what other choices of files give. */
@@ -94,7 +98,7 @@ export async function mergeChoices(
   paths: readonly string[],
   otherPaths: readonly string[],
   voters: VoterList,
-  { onEntry, ...known }: MergeSteps,
+  { onEntry, countLetters, ...known }: MergeSteps,
 ): Promise<MergedChoices> {
   const { files, given, faults: differing } = await countingFiles(paths, known)
   const heads = files.map(({ head }) => head)
@@ -140,19 +144,21 @@ export async function mergeChoices(
   }
   const valid = [...entries.values()].filter((one) => typeof one !== 'string')
   const { standing, faults: conflicts } = standingEntries(heldIn(valid, [...files.keys()]), files.length)
-  faults.push(...conflicts)
-  for (const [file, { registrar }] of heads.entries()) faults.push(...missingIn(file, registrar, standing))
+  const letters = (await countLetters?.(terms, people)) ?? new Map()
+  const { kept, dropped } = capGroups(standing, terms, letters)
+  faults.push(...conflicts, ...withoutRoom(dropped))
+  for (const [file, { registrar }] of heads.entries()) faults.push(...missingIn(file, registrar, kept))
   const merged = {
     terms,
     electionName: commonName(heads),
     desks: heads.map(({ registrar }) => registrar),
     given,
     people,
-    rolls: rollsOf(terms, standing),
-    enrolled: standing.length,
+    rolls: rollsOf(terms, kept),
+    enrolled: kept.length,
     faults,
   }
-  return { merged, counts: () => countsOf(valid, sources) }
+  return { merged, counts: () => countsOf(valid, sources, (all) => capGroups(all, terms, letters).kept) }
 }
 
 function sourceOf(head: EvidenceHead, isCounting: boolean): Source {
@@ -228,6 +234,7 @@ async function judge(
       ? {
           ...{ nonce: identified.value.nonce, person: identified.value.person, at: identified.value.at },
           issuedAt: identified.value.issuedAt,
+          client: identified.value.client,
           files: new Set<number>(),
           listed: entry.value.tickets.map(({ credential }) => credential),
           isProven: tickets.value.every(({ proof }) => proof !== undefined),
@@ -282,6 +289,14 @@ function replacedAt(desk: string, replaced: ReadonlySet<Listed>): readonly Merge
   const people = [...replaced].sort((a, b) => a.place - b.place).map(({ name }) => name)
   const detail = 'it has had entries with different keys in their names. Ask them whether they enrolled again'
   return [{ code: 'entries-replaced', desk, people, detail }]
+}
+
+function withoutRoom(dropped: readonly Found[]): readonly MergeFault[] {
+  if (dropped.length === 0) return []
+  const detail =
+    'their group of the exchange is full, so they are not on the roll. A desk may have filled it on purpose. ' +
+    'Tell the other registrars, and send these people letters'
+  return [{ code: 'group-full', detail, people: dropped.map(({ person }) => person.name) }]
 }
 
 function missingIn(file: number, desk: string, entries: readonly Found[]): readonly MergeFault[] {

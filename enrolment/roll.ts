@@ -14,7 +14,7 @@ import { votersIn } from '../office/voters/voters-in.ts'
 import type { WeightReport } from '../office/voters/weight-report.ts'
 import { withAcceptedRolls } from './accepted.ts'
 import { completenessWarnings } from './completeness.ts'
-import { readLetters } from './letters.ts'
+import { countLetters, readLetters } from './letters.ts'
 import { type Enrollee, type Merged, type MergeFault, mergeChoices } from './merge.ts'
 import type { Listed, People } from './people.ts'
 import { exchangesOf } from './terms.ts'
@@ -78,6 +78,7 @@ export async function makeRolls(
   const choices = await mergeChoices(files, options.otherFiles ?? [], list, {
     registrars: options.registrars,
     registrarName: options.registrarName,
+    countLetters: (terms, people) => countLetters(options.letters ?? [], terms, people),
     onEntry: (done) => tell(() => `entries: ${done} verified`),
   })
   const exchanges = exchangesOf(choices.merged.terms)

@@ -15,6 +15,8 @@ export interface Found {
   readonly at: number
   /** When the provider made the token, in seconds since 1970. */
   readonly issuedAt: number
+  /** The client id of the desk through which the person logged in. */
+  readonly client: string
   /** The tickets that count for the person's number of votes. */
   readonly tickets: readonly { readonly election: string; readonly credential: string }[]
   /** The public credentials of all tickets, also of those for other numbers of votes. */
@@ -83,14 +85,23 @@ export function standingEntries(
 function joined(copies: readonly Found[], desks: number): Held {
   const latestFirst = copies.toSorted((a, b) => b.at - a.at)
   const isProven = copies.some((one) => one.isProven)
-  const issuedAt = copies.reduce((first, one) => Math.min(first, one.issuedAt), Number.POSITIVE_INFINITY)
+  const { issuedAt, client } = copies.toSorted(
+    (a, b) => a.issuedAt - b.issuedAt || (a.client < b.client ? -1 : 1),
+  )[0]!
   const files = new Set<number>()
   let reached: Found | undefined
   for (const copy of latestFirst) {
     for (const file of copy.files) files.add(file)
     if (2 * files.size > desks) reached ??= copy
   }
-  return { ...(reached ?? latestFirst[0]!), files, issuedAt, isProven, isCommon: reached !== undefined }
+  return {
+    ...(reached ?? latestFirst[0]!),
+    files,
+    issuedAt,
+    client,
+    isProven,
+    isCommon: reached !== undefined,
+  }
 }
 
 /** Chooses among the entries of one person. */

@@ -1,4 +1,6 @@
 /** The file beside a voter's credential: what was handed in for it after a log-in, and the receipts of the desks. It has no secret. */
+import { readdir } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import type { DeskReceipt, PreparedLogIn } from '../../client/index.ts'
@@ -6,6 +8,7 @@ import { OfficeError, ofFile } from '../../office/error.ts'
 import { readText, replaceFile } from '../../office/files.ts'
 
 const FILE_BYTES_MAX = 1024 * 1024
+const ENDING = '.enrolment.json'
 
 const KEY = z.object({
   publicKey: z.string(),
@@ -58,7 +61,7 @@ export interface EnrolmentFile extends Pick<PreparedLogIn, 'nonce' | 'hidesWhoVo
 
 /** The path of the file for a credential. */
 export function enrolmentPath(credential: string): string {
-  return `${credential}.enrolment.json`
+  return credential + ENDING
 }
 
 /** Reads the file for a credential; undefined if there is none. */
@@ -79,6 +82,23 @@ export function parseEnrolmentFile(text: string): Result<EnrolmentFile, Refusal<
   } catch {
     return wrong
   }
+}
+
+/**
+ * Finds the entry of an earlier try for an election, as JSON. It looks in the whole directory of the credential,
+ * because a desk's refusal can make the voter try again with another file.
+ */
+export async function earlierEntry(credential: string, election: string): Promise<string | undefined> {
+  const directory = dirname(credential)
+  const found = await readdir(directory, { withFileTypes: true }).catch(() => [])
+  const names = found.filter((one) => one.isFile() && one.name.endsWith(ENDING)).map(({ name }) => name)
+  for (const name of names.sort()) {
+    const file = await readEnrolmentFile(join(directory, name).slice(0, -ENDING.length)).catch(
+      () => undefined,
+    )
+    if (file?.election === election) return JSON.stringify(file.entry)
+  }
+  return undefined
 }
 
 export async function writeEnrolmentFile(credential: string, file: EnrolmentFile): Promise<void> {

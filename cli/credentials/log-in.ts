@@ -28,7 +28,13 @@ import { count } from '../../office/text.ts'
 import { requireUuid } from '../../office/voters/credentials.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import type { Context } from '../context.ts'
-import { type EnrolmentFile, enrolmentPath, readEnrolmentFile, writeEnrolmentFile } from './enrolment-file.ts'
+import {
+  type EnrolmentFile,
+  earlierEntry,
+  enrolmentPath,
+  readEnrolmentFile,
+  writeEnrolmentFile,
+} from './enrolment-file.ts'
 import { desksAfter, markAsSent, otherLogIn, sayHandedIn, setAside, unconfirmed } from './hand-in.ts'
 import { AGAIN, OR_NEXT, reasonOfRefusal } from './refusals.ts'
 import { type LogInResult, logInResultIn, OTHER_NONCE, openWayBack, type WayBack } from './way-back.ts'
@@ -138,7 +144,7 @@ async function prepare(
   { progress }: Context,
 ): Promise<EnrolmentFile> {
   progress('reading the election, and making your credential on this machine')
-  const made = orFail(await client.prepareLogIn(election))
+  const made = orFail(await client.prepareLogIn(election, await earlierEntry(out, election)))
   await writeNewFile(out, `${made.credential}\n`, 0o600)
   const { nonce, hidesWhoVotes } = made
   const file: EnrolmentFile = {

@@ -31,10 +31,11 @@ interface Drawn {
   readonly ticket: HandedTicket
 }
 
-/** Makes the credential, its tickets and the nonce of the log-in. */
+/** Makes the credential, its tickets and the nonce of the log-in. It keeps the groups of `earlierEntry`. */
 export async function prepareLogIn(
   reader: Reader & { readonly random: Random },
   uuid: string,
+  earlierEntry = '',
 ): Promise<PreparedLogIn> {
   const { random, trust } = reader
   const exchanges = await openExchanges(reader, uuid)
@@ -42,7 +43,7 @@ export async function prepareLogIn(
   const own = publicCredential(credentialSecret(uuid, credential))
   const hidesWhoVotes = exchanges.length > 0
   const drawn: readonly Drawn[] = hidesWhoVotes
-    ? chosenExchanges(exchanges, random).map((one) => exchangeTicket(one, own, random))
+    ? chosenExchanges(exchanges, earlierEntry, random).map((one) => exchangeTicket(one, own, random))
     : [{ code: credential, ticket: { election: uuid, credential: toHex(own) } }]
   const salt = random(SALT_BYTES)
   const nonce = logInNonce(
@@ -59,12 +60,17 @@ export async function prepareLogIn(
   return { credential, nonce, entry: JSON.stringify(entry), hidesWhoVotes }
 }
 
-/** For each weight, the exchanges of one group, chosen at random: the exchange itself, and its reserve. */
-function chosenExchanges(exchanges: readonly ReadyExchange[], random: Random): readonly ReadyExchange[] {
+/** For each weight, the exchange and the reserve of one group: that of the earlier entry, or a random one. */
+function chosenExchanges(
+  exchanges: readonly ReadyExchange[],
+  earlierEntry: string,
+  random: Random,
+): readonly ReadyExchange[] {
   const weights = [...new Set(exchanges.map(({ weight }) => weight))]
   const chosen = weights.flatMap((weight) => {
     const own = exchanges.filter((one) => one.weight === weight)
-    const group = Number(bigEndian(random(8)) % BigInt(own[0]!.groups))
+    const earlier = own.find(({ belenios }) => earlierEntry.includes(`"${belenios.uuid}"`))
+    const group = earlier?.group ?? Number(bigEndian(random(8)) % BigInt(own[0]!.groups))
     return own.filter((one) => one.group === group)
   })
   if (chosen.length > MAX_TICKETS)

@@ -79,7 +79,14 @@ export interface LogInVoter {
    * Makes a new credential for an election whose voters log in, and reads the election's exchanges from the network. Fails with `not-enrolling` if the roll is complete
    * already, or if the trustees are still making the keys, and with `exchange-invalid` if an exchange would not hide who votes.
    */
-  prepareLogIn(voter: { readonly election: string }): Promise<PreparedLogIn>
+  prepareLogIn(voter: {
+    readonly election: string
+    /**
+     * `entry` of this device's last try. The new one gets the same groups of the exchange, because otherwise a desk
+     * could fill one group by refusing the entries for all others.
+     */
+    readonly earlierEntry?: string | undefined
+  }): Promise<PreparedLogIn>
   /** Asks an enrolment desk what it is for, and until when. Fails with `desk-failed` if no desk of this network answers there. */
   readDesk(address: string): Promise<DeskNotice>
   /**

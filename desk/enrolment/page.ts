@@ -228,10 +228,13 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
       const counted = isStale(seen, expected) ? await countAgain(folder, expected, quiet(person)) : seen
       if (!isSignable(counted, now) || counted.enrolled !== seen.enrolled) return
       if (isDoubtful(election, counted) && !isComplete) return
-      await signAll(visit, election, counted, { isComplete, allowsTwice }, person)
-      await confirmCount(folder)
-      // With the election, the desk forgets what it has read of the exchanges.
-      visit.town!.forget(uuid)
+      try {
+        await signAll(visit, election, counted, { isComplete, allowsTwice }, person)
+        await confirmCount(folder)
+      } finally {
+        // With the election, the desk forgets what it has read of the exchanges.
+        visit.town!.forget(uuid)
+      }
     },
     passphrase,
   )

@@ -2,14 +2,14 @@
 import { toHex } from '../../base/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import type { Desk } from '../../office/desk.ts'
-import { orFail } from '../../office/error.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
 import { withNetwork } from '../../office/network.ts'
 import { publishRollFile, readRoll, signRollFile } from '../../office/voters/roll.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import type { Visit } from '../page.ts'
-import { type Counted, rollPath } from './counted.ts'
+import { type Counted, type MadeRoll, rollPath } from './counted.ts'
 import { otherGroups, overlapOf } from './other-groups.ts'
 import { isKept, keepRegister } from './registers.ts'
 
@@ -23,7 +23,7 @@ interface Answers {
 
 /**
  * Signs each roll that shares no person with a roll of another group. A new signature can withdraw the one that was
- * in the way of another roll, so it goes round again.
+ * in the way of another roll, so it goes round again. If a roll fails, it signs the others and then throws.
  */
 export async function signAll(
   visit: Visit,
@@ -38,19 +38,31 @@ export async function signAll(
       person,
       async ({ client }) => orFail(await client.election(draft.uuid)).record,
     )
+  /** Returns false if the roll has to wait. */
+  const sign = async (roll: MadeRoll): Promise<boolean> => {
+    const others = await Promise.all(otherGroups(election, roll).map(readAgain))
+    const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
+    if ((twice.length > 0 && !allowsTwice) || (isUnknown && !isComplete)) return false
+    if (!(await isKept(election.folder, counted, roll))) await keepRegister(election.folder, counted, roll)
+    await signOnce(visit, roll.election, rollPath(election.folder, counted, roll), person)
+    return true
+  }
+  const failures: unknown[] = []
   const left = new Set(counted.rolls)
   let before: number
   do {
     before = left.size
     for (const roll of left) {
-      const others = await Promise.all(otherGroups(election, roll).map(readAgain))
-      const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
-      if ((twice.length > 0 && !allowsTwice) || (isUnknown && !isComplete)) continue
-      if (!(await isKept(election.folder, counted, roll))) await keepRegister(election.folder, counted, roll)
-      await signOnce(visit, roll.election, rollPath(election.folder, counted, roll), person)
+      try {
+        if (!(await sign(roll))) continue
+      } catch (error) {
+        if (error instanceof OfficeError && error.code === 'interrupted') throw error
+        failures.push(error)
+      }
       left.delete(roll)
     }
   } while (left.size < before)
+  if (failures.length > 0) throw failures[0]
 }
 
 /**

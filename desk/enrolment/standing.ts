@@ -18,6 +18,7 @@ export interface Brought {
   readonly registrar: string
   /** The latest time at which it can have been exported, in milliseconds since 1970. */
   readonly at: number
+  readonly head: { readonly terms: Pick<Terms, 'closesAt'> }
 }
 
 interface Files {
@@ -41,7 +42,11 @@ export function standingOf(
   // A file from before the end can lack entries. One with other terms can be from before the settings were changed.
   const end = finalFrom(terms)
   const isOver = times[0]! >= end
-  const settled = all.filter((one) => one.at >= end || !isOver)
+  // Most files can be from before enrolment was extended. A cheating desk can claim that, too, so the clerk decides.
+  const lastEnd = Math.max(...all.map(({ head }) => head.terms.closesAt))
+  const mayBeOutdated = ({ head }: Brought): boolean =>
+    lastEnd > terms.closesAt && head.terms.closesAt < lastEnd
+  const settled = all.filter((one) => (one.at >= end || !isOver) && !mayBeOutdated(one))
   const awaited = registrars.filter(
     (key) => !leftOut.includes(key) && !settled.some(({ registrar }) => registrar === key),
   )

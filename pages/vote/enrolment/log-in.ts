@@ -44,7 +44,10 @@ export async function askDesks(state: State): Promise<void> {
   else state.desks = { kind: answers.some(({ notice }) => notice === undefined) ? 'away' : 'none' }
   if (own !== undefined && isOpen(own.notice) && state.prepared === undefined)
     try {
-      state.prepared = await client.prepareLogIn({ election: election.uuid })
+      state.prepared = await client.prepareLogIn({
+        election: election.uuid,
+        earlierEntry: keyOf(state)?.entry,
+      })
     } catch (error) {
       state.failure = error
     }

@@ -63,12 +63,26 @@ function desksOf(network: string, election: string, exchanges: readonly string[]
       .sign(provider.privateKey)
     return { at, entry: open.with(token) }
   }
-  const file = (number: number, entries: readonly unknown[], exportedAt = CLOSES_AT + 3_600_000): Buffer => {
+  const file = (
+    number: number,
+    entries: readonly unknown[],
+    exportedAt = CLOSES_AT + 3_600_000,
+    closesAt = CLOSES_AT,
+  ): Buffer => {
     const registrar = `registrar ${number}`
     const { privateKey, ...key } = aDeskKey(network, election, ledger.privateKeyOf(registrar), 9e12)
     const kind = 'psephos enrolment evidence'
     const time = exportedAt === 0 ? {} : { exportedAt }
-    const head = { kind, version: 1, terms, electionName: 'E', registrar, ...time, key, providerKeys }
+    const head = {
+      kind,
+      version: 1,
+      terms: { ...terms, closesAt },
+      electionName: 'E',
+      registrar,
+      ...time,
+      key,
+      providerKeys,
+    }
     const text = [head, ...entries].map((line) => `${JSON.stringify(line)}\n`).join('')
     const hash = createHash('sha256').update(text).digest('hex')
     const signature = toHex(sign(utf8(`psephos/enrolment-evidence/1|${hash}`), privateKey))
@@ -92,6 +106,8 @@ interface Clerk extends ReturnType<typeof desksOf> {
   accept(weight: number, files: readonly Buffer[]): Promise<void>
   /** Registrar 3 signs the clerk's roll of this weight, if there is one. Returns the number of accepted voters. */
   coSign(weight: number): number | undefined
+  /** Uses up the clerk's replacements of the roll of this weight, so that the ledger refuses the next one. */
+  exhaust(weight: number): void
   paperPeople(): Promise<readonly string[] | undefined>
 }
 
@@ -144,6 +160,11 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
           for (const { hash } of record(uuid).rolls.filter(({ signers }) => signers.length > 0))
             send('registrar 3', { kind: 'rollSignature', uuid, registrar, rollHash: hash })
           return record(uuid).roll?.voters
+        },
+        exhaust: (weight) => {
+          const clerk = ledger.keyOf('registrar 1')
+          for (let voters = 1; voters <= 9; voters++)
+            send('registrar 1', splitRoll(idOf(weight), clerk, ledger.aRoll(voters), false)[0]!)
         },
         paperPeople: async () => {
           const exchanges = drafts.map(({ uuid }) => ({
@@ -249,6 +270,31 @@ describe('an accepted roll of one group of an exchange', () => {
       assert.equal(await paperPeople(), undefined)
       await bring(lacking, whole)
       assert.deepEqual(await paperPeople(), ['Ada', 'Cy'])
+    }))
+})
+
+describe('an outvoted file with a later end of enrolment', () => {
+  it('makes the desk name the other desks and ask, but does not stop the roll', () =>
+    withClerk(async ({ entry, file, bring, sign, coSign }) => {
+      const ada = await entry('ada')
+      const extended = file(1, [ada], CLOSES_AT + 90_000_000, CLOSES_AT + 86_400_000)
+      const page = await bring(extended, file(2, [ada]), file(3, [ada]))
+      assert.match(page, /A current file is missing from: [^<]*, /)
+      await sign()
+      assert.equal(coSign(1), undefined)
+      await sign({ complete: 'yes' })
+      assert.equal(coSign(1), 1)
+    }))
+})
+
+describe('a roll that the ledger refuses', () => {
+  it('does not keep the clerk from signing the next one', () =>
+    withClerk(async ({ entry, file, exhaust, bring, sign, coSign }) => {
+      const all = [await entry('ada'), await entry('cy')]
+      exhaust(1)
+      await bring(file(1, all), file(2, all), file(3, all))
+      assert.match(JSON.stringify(await sign()), /replaced its roll 8 times/)
+      assert.deepEqual([coSign(1), coSign(5)], [undefined, 1])
     }))
 })
 

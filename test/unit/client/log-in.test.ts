@@ -21,6 +21,7 @@ const { uuid } = ENROLLED
 async function prepared(
   chain: TestChain,
   lies?: Lies,
+  earlierEntry?: string,
 ): Promise<{ readonly outcome: Awaited<ReturnType<typeof ask>>; readonly warnings: readonly string[] }> {
   const { hub, transport } = await aHub()
   const peers = [
@@ -35,12 +36,13 @@ async function prepared(
     },
     { transport, onWarning: (warning) => warnings.push(warning) },
   )
-  const outcome = await ask(client)
+  const outcome = await ask(client, earlierEntry)
   await Promise.all([transport, ...peers.map((peer) => peer.transport)].map((one) => one.stop()))
   return { outcome, warnings }
 }
 
-const ask = (client: ReturnType<typeof createClient>) => client.prepareLogIn(uuid)
+const ask = (client: ReturnType<typeof createClient>, earlierEntry?: string) =>
+  client.prepareLogIn(uuid, earlierEntry)
 
 async function refusal(chain: TestChain): Promise<string> {
   const { outcome } = await prepared(chain)
@@ -114,6 +116,20 @@ describe('a log-in that a device prepares', () => {
       seen.add(ticket.election)
     }
     assert(seen.size > 1, 'the group is chosen at random')
+  })
+
+  it('keeps the group of an earlier entry, with a new ticket', async () => {
+    const chain = aChainWithExchanges(
+      [0, 1, 2, 3].map((group) => anExchangeDraft(group, { group, groups: 4 })),
+    )
+    let last = unwrap((await prepared(chain)).outcome)
+    for (let tries = 0; tries < 6; tries++) {
+      const next = unwrap((await prepared(chain, undefined, last.entry)).outcome)
+      const [before, after] = [ticketsOf(chain, last)[0]!, ticketsOf(chain, next)[0]!]
+      assert.equal(after.election, before.election)
+      assert.notEqual(after.credential, before.credential)
+      last = next
+    }
   })
 
   it('takes the key of an exchange from the certified record, and not from a peer that names its own', async () => {

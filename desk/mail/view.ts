@@ -3,7 +3,13 @@
 import { parsePageAddress } from '../../client/index.ts'
 import { type Recipient, readRecipients } from '../../office/mail/recipients.ts'
 import type { MailRecord } from '../../office/mail/record.ts'
-import { MAILINGS, type Mailing, type MailText, type RiskyMailing } from '../../office/mail/text.ts'
+import {
+  MAILINGS,
+  type Mailing,
+  type MailText,
+  type RiskyMailing,
+  withoutFields,
+} from '../../office/mail/text.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { votersTexts } from '../languages.ts'
 import type { Visit } from '../page.ts'
@@ -91,8 +97,11 @@ export async function textOf(visit: Visit, room: MailRoom, mailing: Mailing): Pr
   const texts = await votersTexts(visit, election.journal.letters)
   const time = (ms = 0): string => zonedText(texts, ms, timeZone)
   return texts.mail.ready[mailing]({
-    ...{ election: election.name, opens: time(draft?.opensAt), closes: time(draft?.closesAt) },
-    ...{ page, contact },
+    election: withoutFields(election.name),
+    opens: time(draft?.opensAt),
+    closes: time(draft?.closesAt),
+    page: withoutFields(page),
+    contact: withoutFields(contact),
   })
 }
 

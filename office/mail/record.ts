@@ -61,10 +61,16 @@ export class MailRecord {
   readonly #rounds = new Map<Mailing, number>()
   readonly #failures = new Map<string, Failure>()
   readonly #addresses = new Map<string, string>()
+  readonly #tries = new Map<string, number>()
 
   /** The state of a mailing for a voter. */
   stateOf(mailing: Mailing, voter: string): MailState {
     return this.#states.get(mailing)?.get(voter) ?? WAITING
+  }
+
+  /** How often the desk has tried to send a mailing to a voter. */
+  triesOf(mailing: Mailing, voter: string): number {
+    return this.#tries.get(`${mailing} ${voter}`) ?? 0
   }
 
   /** How often the mailing was begun anew. */
@@ -130,6 +136,7 @@ export class MailRecord {
     const { at: _, ...state } = entry
     // The first pass that notes an e-mail sends it. A second desk sees that it was later.
     if (state.what === 'sending' && this.stateOf(mailing, voter).what !== 'waiting') return
+    if (state.what === 'sending') this.#tries.set(`${mailing} ${voter}`, this.triesOf(mailing, voter) + 1)
     const states = this.#states.get(mailing) ?? new Map<string, MailState>()
     this.#states.set(mailing, states.set(voter, state))
     if (state.what === 'refused' || state.what === 'returned')

@@ -48,7 +48,10 @@ export function waitingAmong(
 export async function sendMailing(job: MailingJob, { pause, stop }: Ends): Promise<void> {
   const { mailing, book, recipients, server, password } = job
   const record = await book.read()
-  const waiting = waitingAmong(recipients, mailing, record)
+  // Addresses that fail again and again can end a pass, so they come last.
+  const waiting = waitingAmong(recipients, mailing, record).toSorted(
+    (one, other) => record.triesOf(mailing, one.voter) - record.triesOf(mailing, other.voter),
+  )
   if (job.isSingle !== true && waiting.length > 0)
     await book.note({ what: 'begun', mailing, voters: record.progressOf(mailing).settled + waiting.length })
   const signal = AbortSignal.any([pause, stop])

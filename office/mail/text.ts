@@ -25,7 +25,20 @@ export interface MailFields {
 /** What is wrong with a text that a clerk has written. */
 export type TextFault = 'missing' | 'long' | 'code-missing' | 'code-outside' | 'unknown-field'
 
-/** Checks a text by its parts. Braces that `quoted` has, such as those in the name of the election, are no fields. */
+const FIELD = /\{(voter|code|link)\}/g
+
+/**
+ * Prepares another party's words for the text of an e-mail. A field in them would be filled in, so the name of
+ * an election could put each voter's code into a web address.
+ */
+export function withoutFields(words: string): string {
+  return words.replace(FIELD, '($1)')
+}
+
+/**
+ * Checks a text by its parts. `quoted`, such as the name of the election, may have other words in braces.
+ * The fields that get filled in count wherever they stand.
+ */
 export function faultsOf(
   mailing: Mailing,
   { subject, text }: MailText,
@@ -55,13 +68,13 @@ function faultOfBody(mailing: Mailing, text: string, quoted: string): TextFault 
 }
 
 function fieldsOf(text: string, quoted: string): readonly string[] {
-  const own = quoted === '' ? text : text.replaceAll(quoted, '')
-  return [...own.matchAll(/\{([^{}]*)\}/g)].map(([, name = '']) => name)
+  const rest = withoutFields(text).replaceAll(withoutFields(quoted), '')
+  return [...text.matchAll(FIELD), ...rest.matchAll(/\{([^{}]*)\}/g)].map(([, name = '']) => name)
 }
 
 /** Writes the e-mail to one voter. The subject is one line, whatever its fields contain. */
 export function writeMail({ subject, text }: MailText, fields: MailFields): MailText {
   const fill = (part: string): string =>
-    part.replace(/\{(voter|code|link)\}/g, (field, name: keyof MailFields) => fields[name] ?? field)
+    part.replace(FIELD, (field, name: keyof MailFields) => fields[name] ?? field)
   return { subject: cleanName(fill(subject).replace(/\p{C}/gu, ' ')), text: fill(text) }
 }

@@ -41,11 +41,12 @@ export function withMail(
   list: string,
   options: Parameters<typeof aMailServer>[0],
   use: (scene: MailScene) => Promise<void>,
+  name: string = DRAFT.name,
 ): Promise<void> {
   return atADesk(async (scene) => {
     const server = await aMailServer(options)
     const { chain, restart } = scene
-    const { draft, keys } = aPreparation(chain.networkId, DRAFT, aRoll(3))
+    const { draft, keys } = aPreparation(chain.networkId, { ...DRAFT, name }, aRoll(3))
     try {
       extend(chain, [draft, ...keys])
       await makeCodes(scene, list)

@@ -164,6 +164,17 @@ describe('a mailing', () => {
     })
   })
 
+  it('reaches the other voters although the server puts off the first ten in every pass', () =>
+    withServer(
+      { refuses: (address) => (/^v(\d|10)@/.test(address) ? refusal(450, 'no such domain') : undefined) },
+      async (_server, jobFor, path) => {
+        const list = voters(13)
+        for (const _ of [1, 2])
+          await assert.rejects(sendMailing(jobFor(list), ENDS), { code: 'mail-all-refused' })
+        assert.deepEqual(await countsOf(path, list), { handed: 3, waiting: 10 })
+      },
+    ))
+
   it('leaves those for later whom the server cannot take now, and those without an address', () =>
     withServer(
       { refuses: (address) => (address.startsWith('v2@') ? refusal(451, 'greylisted') : undefined) },

@@ -8,6 +8,7 @@ import {
   MAX_ELECTORATES,
   recount,
   verifyPoll,
+  votersOnPaper,
 } from '../../ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE } from '../limits.ts'
@@ -85,7 +86,7 @@ async function readAll(reader: Reader, id: string): Promise<readonly CertifiedEl
 
 /** Whether an electorate with a result has paper voters, but no agreed count of their ballots. */
 export function isPaperMissing({ read, result, paper }: Electorate): boolean {
-  return result !== undefined && paper === undefined && (read.record.paper?.struck ?? 0) > 0
+  return result !== undefined && paper === undefined && votersOnPaper(read.record) > 0
 }
 
 /** Adds up counts of the same questions. Undefined if there are none. */

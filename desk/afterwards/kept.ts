@@ -4,10 +4,11 @@ import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex, utf8 } from '../../base/index.ts'
 import { recordFigures } from '../../client/index.ts'
+import { exists } from '../../node/home/home.ts'
 import { proofsPath } from '../../office/audit/proofs.ts'
 import { ZIP_BYTES_MAX } from '../../office/limits.ts'
 import { type ZippedFile, zipOf } from '../../office/zip.ts'
-import type { ElectionVisit } from '../elections/situation.ts'
+import { type ElectionVisit, rollHash } from '../elections/situation.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import type { Visit } from '../page.ts'
 import { resultTable } from './tables.ts'
@@ -28,25 +29,28 @@ export interface KeptFile extends ZippedFile {
 /** Returns the files that there are. The record and the report must have been fetched before. */
 export async function keptFiles(
   { texts, folder: desk }: Visit,
-  { folder, reading, situation }: ElectionVisit,
+  { folder, reading }: ElectionVisit,
 ): Promise<readonly KeptFile[]> {
   const { report, archive } = recordFiles(folder)
   const table = reading.value && (await resultTable(texts, recordFigures(reading.value.record)))
   const accepted = reading.value?.record.roll
-  const isOwnRoll = accepted !== undefined && toHex(accepted.hash) === situation.files.roll
+  const roll = accepted && (await rollFile(folder, toHex(accepted.hash)))
   const files: readonly (KeptFile | undefined)[] = await Promise.all([
     onDisk('record', 'election.bel', archive),
     onDisk('proofs', 'election.proofs', proofsPath(archive)),
     onDisk('report', 'report.html', report),
     table && { id: 'table' as const, name: 'result.xlsx', bytes: table.length, content: [table] },
-    onDisk(
-      'roll',
-      'roll.json',
-      join(folder.path, isOwnRoll ? 'credentials/roll.json' : 'roll-of-others.json'),
-    ),
+    roll === undefined ? undefined : onDisk('roll', 'roll.json', roll),
     onDisk('network', 'genesis.json', desk.genesisPath),
   ])
   return files.filter((file) => file !== undefined)
+}
+
+/** Finds the file of a roll. The one that the clerk compared last need not be the accepted one. */
+async function rollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
+  for (const file of [join(path, 'credentials/roll.json'), join(path, 'roll-of-others.json')])
+    if ((await exists(file)) && (await rollHash(file)) === hash) return file
+  return undefined
 }
 
 async function onDisk(id: KeptId, name: string, path: string): Promise<KeptFile | undefined> {

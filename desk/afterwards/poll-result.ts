@@ -1,6 +1,7 @@
 /** The sum of the results of several groups that have voted on the same questions. */
-import { addFigures, recordFigures } from '../../client/index.ts'
+import { addFigures, type CertifiedPoll, recordFigures } from '../../client/index.ts'
 import { isPollId } from '../../ledger/index.ts'
+import { lacksPaperTotals } from '../../office/report/figures.ts'
 import { html } from '../../office/report/html.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
 import { textLanguageForm } from '../frame/language.ts'
@@ -14,6 +15,24 @@ import { dateText } from '../times.ts'
 import { noticeText, resultHtml, resultTable } from './tables.ts'
 
 export const pollResultPage: Page = { path: 'poll-result', show }
+
+/** Names the groups without a result, and those whose votes on paper are missing in the sum. */
+export function gapsOf(texts: Texts, { electorates }: Pick<CertifiedPoll, 'electorates'>): readonly string[] {
+  const t = texts.afterwards.result
+  const silent = electorates.filter(({ read }) => read.record.result === undefined)
+  const unfinished = electorates.filter(
+    ({ read }) => read.record.result !== undefined && lacksPaperTotals(recordFigures(read.record)),
+  )
+  const names = (some: typeof electorates): string =>
+    namesText(
+      texts,
+      some.map(({ name }) => name),
+    )
+  return [
+    ...(silent.length === 0 ? [] : [t.withoutGroups(names(silent))]),
+    ...(unfinished.length === 0 ? [] : [`${names(unfinished)}: ${t.noticeWithoutPaper}`]),
+  ]
+}
 
 async function show(visit: Visit): Promise<Answer> {
   const { texts, town, query } = visit
@@ -29,25 +48,20 @@ async function show(visit: Visit): Promise<Answer> {
   const figures = { ...addFigures([first, ...others]), name: poll.name }
   if (query.file === 'table')
     return {
-      content: await resultTable(texts, figures),
+      content: await resultTable(texts, figures, gapsOf(texts, poll)),
       type: 'application/octet-stream',
       saveAs: 'result.xlsx',
     }
   const { page } = await visit.folder.settings.read()
-  const missing = poll.electorates
-    .filter(({ read }) => read.record.result === undefined)
-    .map(({ name }) => name)
   const own = await votersTexts(visit)
-  const without = (texts: Texts): readonly string[] =>
-    missing.length === 0 ? [] : [texts.afterwards.result.withoutGroups(namesText(texts, missing))]
   const notice = await noticeText(own, figures, dateText(own, all[0]!.draft.closesAt), page[0])
   return {
     title: t.ofAll,
     back,
-    body: html`${without(texts).map((text) => html`<p class="panel">${text}</p>`)}
+    body: html`${gapsOf(texts, poll).map((text) => html`<p class="panel">${text}</p>`)}
 ${await resultHtml(texts, figures)}
 <p><a class="button secondary" href="${linkTo('poll-result', { poll: id, file: 'table' })}">${t.saveTable}</a></p>
-<h2>${t.announce}</h2>${readyText(texts, 'notice', t.notice, [notice, ...without(own)].join('\n\n'))}
+<h2>${t.announce}</h2>${readyText(texts, 'notice', t.notice, [notice, ...gapsOf(own, poll)].join('\n\n'))}
 ${textLanguageForm(texts, own, { page: 'poll-result', id: 'notice', query: { poll: id } })}`,
   }
 }

@@ -2,7 +2,7 @@
 
 import { factorProofsOf, recordFigures } from '../../client/index.ts'
 import { isNumbers } from '../../election/index.ts'
-import { agreedTotals, type ElectionRecord } from '../../ledger/index.ts'
+import { agreedTotals, type ElectionRecord, votersOnPaper } from '../../ledger/index.ts'
 import { makePrivateDirectory } from '../../office/files.ts'
 import { withNetwork } from '../../office/network.ts'
 import { keepRecord } from '../../office/report/certified.ts'
@@ -53,7 +53,7 @@ async function screenOf(visit: Visit, election: ElectionVisit): Promise<Screen> 
   const own = await votersTexts(visit, election.journal.letters)
   const totals = tasksOf(situation).find(({ id }) => id === 'totals')
   const agreed = agreedTotals(record)
-  const struck = record.paper?.struck ?? 0
+  const struck = votersOnPaper(record)
   const figures = recordFigures(record)
   const isPaperMissing = totals !== undefined && totals.state !== 'done'
   return {

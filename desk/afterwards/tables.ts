@@ -1,9 +1,10 @@
 /** The result of an election, or of several groups, for people: as tables on a page, as a workbook, and as a text for the notice board. */
 
-import { allVoters, allVotes, type Figures, hasPaperBallots, wholeOf } from '../../client/index.ts'
+import { allVoters, allVotes, type Figures, wholeOf } from '../../client/index.ts'
 import { choiceNames, isNumbers } from '../../election/index.ts'
 import type { ElectionRecord, PaperTotals } from '../../ledger/index.ts'
 import { partsHtml } from '../../office/report/count.ts'
+import { lacksPaperTotals } from '../../office/report/figures.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
 import { workbook } from '../../office/spreadsheet.ts'
 import { attributesOf, facts } from '../frame/parts.ts'
@@ -129,8 +130,17 @@ function turnoutText(texts: Texts, figures: Figures): string {
   return shareText(texts, allVoters(figures), figures.roll?.voters ?? 0)
 }
 
-/** Returns the same as an .xlsx file. */
-export async function resultTable(texts: Texts, figures: Figures): Promise<Uint8Array> {
+/** Says that the votes on paper are missing, if they are. */
+function paperNotes(texts: Texts, figures: Figures): readonly string[] {
+  return lacksPaperTotals(figures) ? [texts.afterwards.result.noticeWithoutPaper] : []
+}
+
+/** Returns the same as an .xlsx file. `notes` say what the result lacks. */
+export async function resultTable(
+  texts: Texts,
+  figures: Figures,
+  notes: readonly string[] = paperNotes(texts, figures),
+): Promise<Uint8Array> {
   const t = texts.afterwards.result
   const counts = await explained(texts, figures)
   const row = (question: string, { answer, electronic, paper, sum }: Line): readonly (string | number)[] => [
@@ -148,6 +158,7 @@ export async function resultTable(texts: Texts, figures: Figures): Promise<Uint8
       ...peopleOf(texts, figures).map((line) => row('', line)),
       ['', t.voters, '', '', figures.roll?.voters ?? 0],
       ['', t.turnout, '', '', turnoutText(texts, figures)],
+      ...notes.map((note) => [note, '', '', '', '']),
     ],
   )
 }
@@ -162,7 +173,7 @@ export async function noticeText(
   const counts = await explained(texts, figures)
   const t = texts.afterwards.result
   const whole = wholeOf(figures)
-  const { roll, paper } = figures
+  const { roll } = figures
   const questions = outcomesOf(texts, figures).map(({ question, lines }, i) =>
     [
       question,
@@ -178,10 +189,9 @@ export async function noticeText(
     numberText(texts, roll?.voters ?? 0),
     turnoutText(texts, figures),
   )
-  const isPartial = hasPaperBallots(figures) && paper?.totals === undefined
   return [
     t.noticeBegin(figures.name, ended),
-    ...(isPartial ? [t.noticeWithoutPaper] : []),
+    ...paperNotes(texts, figures),
     ...[...questions, people, t.noticeEnd],
     ...(page === undefined ? [] : [t.noticeRecount(new URL('results.html', page).href)]),
   ].join('\n\n')

@@ -135,7 +135,7 @@ export function whyNoRecord({ texts }: Visit, { reading }: ElectionVisit): strin
 const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
 
 /** Returns the hash of a roll file. It reads the file again only if a newer roll has replaced it. */
-async function rollHash(path: string): Promise<string> {
+export async function rollHash(path: string): Promise<string> {
   const { ino, mtimeMs } = await stat(path)
   const version = `${ino} ${mtimeMs}`
   const known = hashes.get(path)

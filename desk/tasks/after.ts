@@ -1,7 +1,7 @@
 /** The tasks after the vote. */
 import { equalBytes } from '../../base/index.ts'
 import { missingNames } from '../../client/index.ts'
-import { missingDecryptions } from '../../ledger/index.ts'
+import { missingDecryptions, votersOnPaper } from '../../ledger/index.ts'
 import { paperStanding } from '../../office/records/paper-standing.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { blocked, CLOSED, done, isRegistrar, type Rule, todo } from './task.ts'
@@ -10,7 +10,7 @@ import { blocked, CLOSED, done, isRegistrar, type Rule, todo } from './task.ts'
 const totals: Rule = (situation) => {
   const { election, registrar, nameOf } = situation
   const record = election?.record
-  if (record?.paper === undefined) return undefined
+  if (record === undefined || (record.paper === undefined && votersOnPaper(record) === 0)) return undefined
   if (!CLOSED.includes(record.phase)) return blocked('totals', 'not-closed')
   const { agreed, silent, needed } = paperStanding(record)
   if (agreed !== undefined) return done('totals')

@@ -35,6 +35,11 @@ export interface ReportContent {
   readonly problem?: string
 }
 
+/** Whether people voted on paper, and the registrars have not agreed on the totals. */
+export function lacksPaperTotals(figures: Pick<Figures, 'paper'>): boolean {
+  return hasPaperBallots(figures) && figures.paper?.totals === undefined
+}
+
 /** Takes the figures that the validators certified, or else those of the archive. */
 export function figuresOf({ chain, board }: ReportContent): Figures {
   if (chain !== undefined) return recordFigures(chain.records.read.record)

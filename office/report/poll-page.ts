@@ -4,7 +4,7 @@ import { addFigures, custodyOf, type Figures } from '../../client/index.ts'
 import { outcomeText } from './checks.ts'
 import { custodyHtml } from './custody.ts'
 import type { ReportContent } from './figures.ts'
-import { figuresOf, pair, questionSection, turnoutSection } from './figures.ts'
+import { figuresOf, lacksPaperTotals, pair, questionSection, turnoutSection } from './figures.ts'
 import { foreign, type Html, html, listed } from './html.ts'
 import { reportFile } from './page.ts'
 import { standingText } from './rules.ts'
@@ -25,6 +25,11 @@ export function pollPage({ id, name, names, contents }: PollContent): string {
   const missing = names.filter((_, i) => all[i]?.result === undefined)
   const sum = counted && addFigures([counted, ...others])
   const problems = names.filter((_, i) => contents[i]?.problem !== undefined)
+  const unfinished = names.filter((_, i) => all[i]?.result !== undefined && lacksPaperTotals(all[i]))
+  const lacking =
+    unfinished.length === 0
+      ? undefined
+      : html`<p><strong>This sum lacks the votes on paper of: ${listed(unfinished)}.</strong></p>`
   const chain = contents[0]?.chain
   const electorates = contents.map(
     (content, i) =>
@@ -32,11 +37,15 @@ export function pollPage({ id, name, names, contents }: PollContent): string {
   )
   const verdict = html`<strong>${standing(names.length - missing.length, names.length)}</strong>${missing.length > 0 && sum ? html` Without a result: ${listed(missing)}.` : undefined}
 ${problems.length > 0 ? html` <strong>The record is NOT SOUND in: ${listed(problems)}.</strong>` : undefined}`
-  const heading = missing.length === 0 ? 'Result of all electorates' : 'Sum of the results that there are'
+  const heading =
+    missing.length + unfinished.length === 0
+      ? 'Result of all electorates'
+      : 'Sum of the results that there are'
   const figures = { name, description: first.description }
   const kind = `Report of a poll over ${names.length} electorates`
   return reportFile({ kind, title: `Report of the poll: ${name}`, id, figures, chain, verdict }, [
-    sum && html`<section><h2>${heading}</h2>${questionSection(sum)}${turnoutSection(sum)}</section>`,
+    sum &&
+      html`<section><h2>${heading}</h2>${lacking}${questionSection(sum)}${turnoutSection(sum)}</section>`,
     ...electorates,
     html`<section><h2>How to verify this report again</h2>
 <p>Each electorate is an election of its own, with its own roll, key and public record. That they are one poll shows in their identifiers: they begin

@@ -1,0 +1,45 @@
+/** Results that lack votes on paper, at the desk and in the report of a poll. */
+import { strict as assert } from 'node:assert'
+import type { Electorate } from '../../../client/index.ts'
+import { gapsOf } from '../../../desk/afterwards/poll-result.ts'
+import { tasksOf } from '../../../desk/tasks/index.ts'
+import { TEXTS } from '../../../desk/texts/en.ts'
+import { type ElectionRecord, electionCeremony } from '../../../ledger/index.ts'
+import {
+  aChain,
+  aDraft,
+  aPreparation,
+  aRoll,
+  extend,
+  keyOf,
+  recordOf,
+} from '../../support/ledger-builders.ts'
+
+const DRAFT = aDraft()
+
+/** An election with a result. Its voters on paper had tickets, but no credentials. */
+function anElection(absent: number) {
+  const chain = aChain()
+  extend(chain, [aPreparation(chain.networkId, DRAFT, aRoll(3)).draft])
+  const tickets = { named: absent, waiting: 0, opened: absent, absent }
+  const record = { ...recordOf(chain, DRAFT.uuid), phase: 'tallied', result: [[1n, 0n]], tickets }
+  return { record: record as unknown as ElectionRecord, ceremony: electionCeremony(chain.state, DRAFT.uuid)! }
+}
+
+describe('votes on paper', () => {
+  it('are asked for although none of their voters had a credential', () => {
+    const files = { hasDraft: false, isDraftComplete: false, isPrinted: false }
+    const election = anElection(2)
+    const tasks = tasksOf({ now: 0, election, files, registrar: keyOf('registrar 1'), nameOf: () => '' })
+    assert.equal(tasks.find(({ id }) => id === 'totals')?.state, 'todo')
+  })
+
+  it('that one group of a poll lacks are named beside the sum', () => {
+    const electorates = [0, 2].map(
+      (absent) => ({ name: `Ward ${absent}`, read: anElection(absent) }) as unknown as Electorate,
+    )
+    assert.deepEqual(gapsOf(TEXTS, { electorates }), [
+      'Ward 2: The votes on paper are still being counted and are not included.',
+    ])
+  })
+})

@@ -9,6 +9,7 @@ import { isUuid, type RollEntry } from '../election/index.ts'
 import { exists } from '../node/home/home.ts'
 import { OfficeError, usageError } from '../office/error.ts'
 import { registerIn } from '../office/mail/recipients.ts'
+import { finderOf, labelOf } from '../office/voters/compare.ts'
 import { Directory } from '../office/voters/directory.ts'
 import { readRegister } from '../office/voters/register.ts'
 import { readRoll } from '../office/voters/roll.ts'
@@ -36,6 +37,7 @@ export async function readLetters(
   exchanges: ReadonlyMap<string, Exchange>,
 ): Promise<readonly LetterRoll[]> {
   const known = new Directory<Listed>(people.all)
+  const find = finderOf(people.all, known)
   const enrolled = new Set([...rolls.values()].flatMap((all) => all.map(({ person }) => person.place)))
   const letters: LetterRoll[] = []
   for (const option of (await Promise.all(options.map((one) => placesIn(one, [...rolls.keys()])))).flat()) {
@@ -53,12 +55,11 @@ export async function readLetters(
       continue
     }
     const holders = (await readRegister(election, register)).map((holder) => {
-      const person = known.find(holder)
-      if (person !== undefined && person !== 'several') return { person, credential: holder.credentialOf() }
-      throw new OfficeError(
-        'letters-invalid',
-        `${register}: "${holder.name}" ${person === undefined ? 'is not on the list of voters' : 'is the name of several voters'}`,
-      )
+      const person = find(holder)
+      if (person !== undefined) return { person, credential: holder.credentialOf() }
+      const fault =
+        known.find(holder) === 'several' ? 'is the name of several voters' : 'is not on the list of voters'
+      throw new OfficeError('letters-invalid', `${register}: "${labelOf(holder)}" ${fault}`)
     })
     const twice = holders.filter(({ person }) => enrolled.has(person.place)).map(({ person }) => person.name)
     if (twice.length > 0)

@@ -116,6 +116,7 @@ The other registrars must then sign again.`)
       "who voted on paper: a name or id of the list of voters, a credential, or the code of a voter's telephone, per line",
     )
     .option('--register <file...>', 'who has which credential: register.csv, or the entries of voters')
+    .option('--voters <file>', 'the list of all voters, if the register has only those who enrolled')
     .option('--despite-register', 'use a register that is not the one with which you signed the roll')
     .option('--station <name>', 'the polling station that took the codes, as the voters typed it')
     .listOfPeople()
@@ -128,6 +129,9 @@ checked. If your list grows, give the longer file again: the command only adds t
 
 Give the register with which you signed the roll, never a newer file from another registrar: the register decides whose
 ballot is taken out. If you signed with --register, the command refuses any other.
+
+A voter who has not enrolled can have the name of one who has. The command knows such voters from --voters, or from the
+missing.csv beside the register. It refuses a line that fits several voters, or whose number or address is not the voter's.
 
 Voters who made their own credentials show a code on their telephone, with which they give up the credential. Scan one
 code per line, and hand out the paper ballot when this command has taken it. If it says that all of them were struck off

@@ -5,6 +5,7 @@
  */
 import { toHex } from '../../base/index.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
+import type { Person } from '../../office/voters/directory.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { readPaperCode } from '../../office/voters/paper-codes.ts'
 import type { Texts } from '../texts/en.ts'
@@ -33,10 +34,12 @@ export function checkLines(
   texts: Texts,
   uuid: string,
   lines: readonly KnownVoter[],
-  people: readonly KnownVoter[] = [],
+  people: readonly (KnownVoter & Person)[] = [],
+  absent: readonly Person[] = [],
 ): { readonly voters: readonly KnownVoter[]; readonly contradicting: readonly string[] } {
   const own = new Map(people.map((person) => [person.credential, person]))
   const names = new Set(people.map(({ name }) => nameKey(name)))
+  const marks = new Set([...people, ...absent].flatMap(marksOf))
   const voters: KnownVoter[] = []
   const contradicting: string[] = []
   for (const line of lines) {
@@ -54,9 +57,21 @@ export function checkLines(
       else contradicting.push(name)
     } else if (known === undefined ? names.has(nameKey(name)) : nameKey(known.name) !== nameKey(name))
       contradicting.push(name)
+    else if (known !== undefined && meansNamesake(line, known, marks)) contradicting.push(name)
     else voters.push(known ?? line)
   }
   return { voters, contradicting }
+}
+
+/** Returns a key for the name with the number, and one for the name with the address. */
+function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
+  return [id, email].filter((cell) => cell !== '').map((cell) => `${nameKey(name)}\n${nameKey(cell)}`)
+}
+
+/** Whether a line has the number or address of another person of the holder's name, and none of the holder. */
+function meansNamesake({ name, about }: KnownVoter, holder: Person, marks: ReadonlySet<string>): boolean {
+  const told = about.split(', ').flatMap((id) => marksOf({ name, id }))
+  return told.some((mark) => marks.has(mark)) && !marksOf(holder).some((mark) => told.includes(mark))
 }
 
 /** Shows a voter's name, and says if this desk could not check it. */

@@ -10,8 +10,8 @@ import { actions, button, field, form, hidden } from '../frame/parts.ts'
 import { linkTo, type Mistakes, type Visit } from '../page.ts'
 import { caseOf } from './case.ts'
 import { paperFileOf } from './paper-file.ts'
-import { peopleOf } from './people.ts'
-import { findPeople, type KnownVoter, looksLikeCode } from './search.ts'
+import { type DeskElectorate, peopleOf } from './people.ts'
+import { aboutOf, findPeople, type KnownVoter, looksLikeCode } from './search.ts'
 
 /** People that a search shows. */
 export const FOUND_MAX = 20
@@ -42,7 +42,7 @@ ${help.found}</section>`
 /** Takes a name, or the choice of a person. */
 export async function takeHelp(visit: Visit, election: ElectionVisit, sent: Form): Promise<Help> {
   const t = visit.texts.voting
-  const people = (await peopleOf(election)) ?? []
+  const { people = [], absent = [] } = (await peopleOf(election)) ?? {}
   const credential = sent.text('voter')
   const chosen = people.find((one) => one.credential === credential)
   if (chosen !== undefined) return { found: await standingHtml(visit, election, chosen) }
@@ -50,12 +50,32 @@ export async function takeHelp(visit: Visit, election: ElectionVisit, sent: Form
   if (name === '') return { mistakes: { name: t.noName } }
   if (looksLikeCode(name)) return { mistakes: { name: t.isCode } }
   const found = findPeople(people, name)
+  const others = absentHtml(visit, absent, name)
+  if (found.length === 0 && others !== undefined) return { found: others }
   if (found.length === 0) return { found: html`<h3>${t.nobody}</h3>${sayHtml(visit, t.sayNobody)}` }
   const count = found.length > FOUND_MAX ? t.foundMany(found.length, FOUND_MAX) : t.found(found.length)
   return {
     found: html`<p role="status">${count}</p>
-${form('voting#help', html`${hidden('election', election.uuid)}<ul class="rows">${found.slice(0, FOUND_MAX).map((voter) => html`<li>${voterButton(voter)}</li>`)}</ul>`)}`,
+${form('voting#help', html`${hidden('election', election.uuid)}<ul class="rows">${found.slice(0, FOUND_MAX).map((voter) => html`<li>${voterButton(voter)}</li>`)}</ul>`)}
+${others}`,
   }
+}
+
+/** Shows the voters who fit a search but are in no register, so that the clerk does not choose another of that name. */
+export function absentHtml(
+  { texts }: Visit,
+  absent: DeskElectorate['absent'],
+  text: string,
+): Html | undefined {
+  const all = absent.map((voter) => ({ name: voter.name, about: aboutOf(voter) }))
+  const found = findPeople(all, text)
+  if (found.length === 0) return undefined
+  const rows = found
+    .slice(0, FOUND_MAX)
+    .map(({ name, about }) => html`<li>${foreign(name)} <span class="quiet">${foreign(about)}</span></li>`)
+  const more =
+    found.length > FOUND_MAX ? html`<p>${texts.voting.foundMany(found.length, FOUND_MAX)}</p>` : undefined
+  return html`<p class="panel" role="status">${texts.paper.absentStory}</p>${more}<ul class="rows">${rows}</ul>`
 }
 
 /** A person as a button that chooses them. */

@@ -15,6 +15,7 @@ import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { dateText } from '../times.ts'
 import { checkLines } from './checked.ts'
 import { type PaperFile, paperFileOf, ticked } from './paper-file.ts'
+import type { DeskElectorate } from './people.ts'
 import type { KnownVoter } from './search.ts'
 
 /** The file for the other registrars. */
@@ -91,7 +92,7 @@ const NAMES_SHOWN = 8
 export async function takeOver(
   { texts, town }: Visit,
   election: ElectionVisit,
-  people: readonly KnownVoter[],
+  { people, absent }: DeskElectorate,
   sent: Form,
 ): Promise<Mistakes> {
   const t = texts.paper
@@ -105,7 +106,7 @@ export async function takeOver(
     const isKnown = own.has(credential) || (await isOnARoll(town!, election, fromHex(credential)!))
     if (isKnown !== true) return { file: isKnown === false ? t.otherElection : texts.errors['no-peer']! }
   }
-  const { voters: checked, contradicting } = checkLines(texts, uuid, voters, people)
+  const { voters: checked, contradicting } = checkLines(texts, uuid, voters, people, absent)
   if (contradicting.length > 0)
     return { file: t.contradicts(namesText(texts, contradicting.slice(0, NAMES_SHOWN))) }
   // All these files are saved under one name, so the content tells them apart.

@@ -61,7 +61,7 @@ export function ticked(
   const isTicked = tickedIn(file)
   const keyOf = ({ credential, code }: KnownVoter): string =>
     code === undefined ? credential : `code ${credential}`
-  const once = new Map(voters.map((voter) => [keyOf(voter), voter]))
+  const once = new Map(voters.map((voter) => [keyOf(voter), stored(voter)]))
   const added = [...once.values()].filter((voter) => !isTicked(voter))
   // A tick of this desk replaces an imported one, so that it stays if the clerk takes back that file.
   const kept = file.waiting.map((voter) => {
@@ -73,6 +73,18 @@ export function ticked(
     ...file,
     waiting: [...kept, ...added],
     unclear: file.unclear.filter((name) => !found.includes(name)),
+  }
+}
+
+/** Leaves out what else the list of voters says about a person. */
+function stored({ name, about, credential, code, source, isTicket }: KnownVoter): KnownVoter {
+  return {
+    name,
+    about,
+    credential,
+    ...(code !== undefined && { code }),
+    ...(source !== undefined && { source }),
+    ...(isTicket && { isTicket }),
   }
 }
 

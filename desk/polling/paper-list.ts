@@ -1,7 +1,9 @@
 /** Ticks off a whole list of the polling station: shows first whom the desk has found among the voters, and which names are not clear. */
 import { utf8 } from '../../base/index.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
-import type { Voter } from '../../office/voters/voter-list.ts'
+import { labelOf } from '../../office/voters/compare.ts'
+import { type Doubt, matchPaperList } from '../../office/voters/paper-list.ts'
+import type { VoterList } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
@@ -11,27 +13,37 @@ import { optionsForm, optionsFrom } from '../voters/choices.ts'
 import { storeList, viewList } from '../voters/list.ts'
 import { refused } from '../voters/page.ts'
 import { type PaperFile, paperFileOf, ticked, tickedIn } from './paper-file.ts'
-import { matcherOf, type RegisteredVoter } from './search.ts'
+import type { DeskElectorate } from './people.ts'
+import type { RegisteredVoter } from './search.ts'
 
 /** What the lines of a list mean. */
 interface Matches {
   /** Each voter once. */
   readonly voters: readonly RegisteredVoter[]
-  /** The lines that fit nobody or several people. */
-  readonly unclear: readonly { readonly name: string; readonly isSeveral: boolean }[]
+  /** The lines that do not clearly mean one voter. `name` includes the number or address. */
+  readonly unclear: readonly { readonly name: string; readonly doubt: Doubt }[]
 }
 
-export function matchesOf(people: readonly RegisteredVoter[], lines: readonly Voter[]): Matches {
-  const match = matcherOf(people)
+function matchesOf(electorate: DeskElectorate, list: VoterList | undefined): Matches {
   const voters = new Set<RegisteredVoter>()
   const unclear: Matches['unclear'][number][] = []
-  for (const line of lines) {
-    const found = match(line)
-    if (found === undefined || found === 'several')
-      unclear.push({ name: line.name, isSeveral: found === 'several' })
-    else voters.add(found)
+  for (const row of list === undefined ? [] : matchPaperList(list, electorate)) {
+    // The preview shows only some names, so a number alone does not decide here.
+    if ('voter' in row && !row.isRenamed) voters.add(row.voter)
+    else unclear.push({ name: labelOf(row.written), doubt: 'doubt' in row ? row.doubt : 'unknown' })
   }
   return { voters: [...voters], unclear }
+}
+
+function doubtText({ paper: t }: Visit['texts'], { name, doubt }: Matches['unclear'][number]): string {
+  const texts = {
+    unknown: t.noPerson,
+    several: t.severalPeople,
+    differs: t.otherDetails,
+    absent: t.absentPerson,
+    note: t.likeHeading,
+  }
+  return texts[doubt](name)
 }
 
 /** The form that brings a list. */
@@ -54,14 +66,14 @@ const NAMES_SHOWN = 12
 export async function previewScreen(
   { texts }: Visit,
   { uuid, folder }: ElectionVisit,
-  people: readonly RegisteredVoter[],
+  electorate: DeskElectorate,
   paper: PaperFile,
 ): Promise<Screen> {
   const { offered } = paper
   const t = texts.paper
   const view = await viewList(folder, offered!)
   const isTicked = tickedIn(paper)
-  const { voters, unclear } = matchesOf(people, view.list.ok ? view.list.value.voters : [])
+  const { voters, unclear } = matchesOf(electorate, view.list.ok ? view.list.value : undefined)
   const added = voters.filter((voter) => !isTicked(voter))
   const some = (all: readonly Html[]): Html =>
     html`${all.length}${all.slice(0, NAMES_SHOWN).map((one) => html`<br>${one}`)}${all.length > NAMES_SHOWN ? html`<br>…` : undefined}`
@@ -75,16 +87,7 @@ export async function previewScreen(
     ...(added.length === voters.length ? [] : [[t.alreadyTicked, voters.length - added.length] as const]),
     ...(unclear.length === 0
       ? []
-      : [
-          [
-            t.unclear,
-            some(
-              unclear.map(
-                ({ name, isSeveral }) => html`${isSeveral ? t.severalPeople(name) : t.noPerson(name)}`,
-              ),
-            ),
-          ] as const,
-        ]),
+      : [[t.unclear, some(unclear.map((one) => html`${doubtText(texts, one)}`))] as const]),
   ])}
 ${unclear.length === 0 ? undefined : html`<p class="panel">${t.unclearStory}</p>`}
 ${form('paper', html`${hidden('election', uuid)}${hidden('seen', versionOf(offered))}${actions(button(added.length === 0 ? texts.continue : t.take(added.length), 'take'))}`)}`
@@ -101,7 +104,7 @@ ${form('paper', html`${hidden('election', uuid)}${button(texts.voters.other, 'di
 export async function takeList(
   { texts }: Visit,
   { folder }: ElectionVisit,
-  people: readonly RegisteredVoter[],
+  electorate: DeskElectorate,
   sent: Form,
 ): Promise<Mistakes> {
   const paper = paperFileOf(folder)
@@ -128,7 +131,7 @@ export async function takeList(
       if (offered === undefined || versionOf(offered) !== sent.text('seen')) break
       const { list } = await viewList(folder, offered)
       if (!list.ok) break
-      const { voters, unclear } = matchesOf(people, list.value.voters)
+      const { voters, unclear } = matchesOf(electorate, list.value)
       const names = unclear.map(({ name }) => name)
       await paper.change((before) => ({
         ...ticked(before, voters),

@@ -13,12 +13,12 @@ import { dateText, leftText, timeText } from '../times.ts'
 import { comparingOf } from '../voters/compare.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
 import { lateHtml, lookForTwice } from './late.ts'
-import { FOUND_MAX, voterButton } from './look-up.ts'
+import { absentHtml, FOUND_MAX, voterButton } from './look-up.ts'
 import { othersHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes, paperCodesLink } from './paper-codes.ts'
 import { type PaperFile, paperFileOf, ticked, tickedIn, unticked, withoutSource } from './paper-file.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
-import { paperPeopleOf } from './people.ts'
+import { type DeskElectorate, paperElectorateOf } from './people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from './search.ts'
 import { rankingsHtml } from './strike.ts'
 
@@ -78,8 +78,10 @@ async function screenOf(visit: Visit, election: ElectionVisit, outcome: Outcome 
     return { ...common, body: html`<p class="panel">${obstacle}</p>` }
   const file = await paperFileOf(folder).read()
   if (CLOSED.includes(record.phase)) return { ...common, body: await lateHtml(visit, election, record, file) }
-  const people = await paperPeopleOf(election)
-  if (people !== undefined && file.offered !== undefined) return previewScreen(visit, election, people, file)
+  const electorate = await paperElectorateOf(election)
+  if (electorate !== undefined && file.offered !== undefined)
+    return previewScreen(visit, election, electorate, file)
+  const people = electorate?.people
   const { closesAt } = record.draft
   const left = closesAt - now
   const undecided = undecidedStrikes(record)
@@ -138,8 +140,13 @@ function unclearHtml({ texts }: Visit, uuid: string, { unclear }: PaperFile): Ht
   return html`<h2>${t.stillUnclear}</h2><p>${t.stillUnclearStory}</p>
 <ul class="rows">${unclear.map(
     (name) => html`<li class="batch">${foreign(name)}
-${form('paper#tick', html`${hidden('election', uuid)}${hidden('name', name)}${hidden('unclear', name)}${namedButton(t.find, t.lookFor(name), 'find')} ${namedButton(t.dropShort, t.drop(name), 'drop')}`)}</li>`,
+${form('paper#tick', html`${hidden('election', uuid)}${hidden('name', bareName(name))}${hidden('unclear', name)}${namedButton(t.find, t.lookFor(name), 'find')} ${namedButton(t.dropShort, t.drop(name), 'drop')}`)}</li>`,
   )}</ul>`
+}
+
+/** Leaves out the number or address, so that a search shows all people of the name. */
+function bareName(label: string): string {
+  return label.replace(/ \([^()]*\)$/, '')
 }
 
 /** A small button whose whole text is for people who listen to the page. */
@@ -185,12 +192,13 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     return { goTo }
   }
   const paper = paperFileOf(folder)
-  const people = (await paperPeopleOf(election)) ?? []
+  const electorate = (await paperElectorateOf(election)) ?? { people: [], absent: [] }
+  const { people } = electorate
   // An unclear name comes from a list, so that voter already has a ballot and must still be struck off.
   const isBarred = (file: PaperFile): boolean => sent.text('unclear') === '' && hasNamelessCodes(file, people)
   const barred = { mistakes: { name: visit.texts.paperCodes.afterCodes } }
   if (does === 'find' && isBarred(await paper.read())) return screenOf(visit, election, barred)
-  if (does === 'find') return screenOf(visit, election, await find(visit, election, people, sent))
+  if (does === 'find') return screenOf(visit, election, await find(visit, election, electorate, sent))
   // A tick cannot be taken back while it is being struck off.
   if (does.startsWith('untick') && workingOf(visit, uuid) !== undefined) return { goTo }
   if (does === 'untick') await paper.change((file) => unticked(file, sent.text('voter')))
@@ -207,8 +215,8 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   } else {
     const mistakes =
       does === 'take-over'
-        ? await takeOver(visit, election, people, sent)
-        : await takeList(visit, election, people, sent)
+        ? await takeOver(visit, election, electorate, sent)
+        : await takeList(visit, election, electorate, sent)
     if (Object.keys(mistakes).length > 0) return screenOf(visit, election, { mistakes })
   }
   return { goTo }
@@ -216,17 +224,19 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
 
 /** Finds people by a name. The clerk chooses the right one to tick them off. */
 async function find(
-  { texts }: Visit,
+  visit: Visit,
   { uuid, folder }: ElectionVisit,
-  people: readonly RegisteredVoter[],
+  { people, absent }: DeskElectorate,
   sent: Form,
 ): Promise<Outcome> {
+  const { texts } = visit
   const t = texts.paper
   const name = sent.text('name')
   if (name === '') return { mistakes: { name: texts.voting.noName } }
   if (looksLikeCode(name)) return { mistakes: { name: texts.voting.isCode } }
   const found = findPeople(people, name)
-  if (found.length === 0) return { mistakes: { name: t.nobody } }
+  const others = absentHtml(visit, absent, name)
+  if (found.length === 0) return others === undefined ? { mistakes: { name: t.nobody } } : { found: others }
   const file = await paperFileOf(folder).read()
   const isTicked = tickedIn(file)
   const rows = found
@@ -240,6 +250,7 @@ async function find(
     found.length > FOUND_MAX ? texts.voting.foundMany(found.length, FOUND_MAX) : t.found(found.length)
   return {
     found: html`<p role="status">${count}</p>
-${form('paper', html`${hidden('election', uuid)}${hidden('unclear', sent.text('unclear'))}<ul class="rows">${rows}</ul>`)}`,
+${form('paper', html`${hidden('election', uuid)}${hidden('unclear', sent.text('unclear'))}<ul class="rows">${rows}</ul>`)}
+${others}`,
   }
 }

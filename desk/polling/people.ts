@@ -5,18 +5,20 @@ import { readInput } from '../../office/files.ts'
 import { lastRead } from '../../office/last-read.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { registersIn } from '../../office/voters/forget.ts'
-import { type Registered, readRegister } from '../../office/voters/register.ts'
+import { missingBeside } from '../../office/voters/missing.ts'
+import { type Electorate, electorateOf } from '../../office/voters/paper-list.ts'
+import { readRegister } from '../../office/voters/register.ts'
 import { readVoterList, type Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'
 import { keptRegister } from '../voters/kept-register.ts'
-import type { RegisteredVoter } from './search.ts'
+import { aboutOf, type RegisteredVoter } from './search.ts'
 
-/** Cells that tell two people apart. */
-const CELLS_SHOWN = 3
+/** The people of this desk's registers, and the other voters of its list. */
+export type DeskElectorate = Electorate<RegisteredVoter>
 
 /** The people of the election that was last asked for. The register never changes, but it can be deleted. */
-const last = lastRead<readonly RegisteredVoter[]>()
+const last = lastRead<DeskElectorate>()
 
 /** Returns the path of the register. Undefined if it is at another desk or deleted, or if the registrars have accepted another list than the one from here. */
 export async function registerOf({ folder, situation }: ElectionVisit): Promise<string | undefined> {
@@ -26,19 +28,9 @@ export async function registerOf({ folder, situation }: ElectionVisit): Promise<
 }
 
 /** Reads all voters of the register in the order of the list; undefined like {@link registerOf}. */
-export async function peopleOf(election: ElectionVisit): Promise<readonly RegisteredVoter[] | undefined> {
-  return peopleIn(election, await registerOf(election))
-}
-
-async function peopleIn(
-  election: ElectionVisit,
-  register: string | undefined,
-): Promise<readonly RegisteredVoter[] | undefined> {
-  if (register === undefined) {
-    last.forget()
-    return undefined
-  }
-  return last.read([register], () => readPeople(election, register))
+export async function peopleOf(election: ElectionVisit): Promise<DeskElectorate | undefined> {
+  const register = await registerOf(election)
+  return peopleIn(election, new Map(register === undefined ? [] : [[election.uuid, register]]))
 }
 
 /**
@@ -49,37 +41,47 @@ async function peopleIn(
  * their `credential` is a ticket: the registrars do not know their credentials. A register counts only if its
  * exchange has accepted the roll beside it.
  */
+export async function paperElectorateOf(election: ElectionVisit): Promise<DeskElectorate | undefined> {
+  const own = (await registerOf(election)) ?? (await keptRegister(election))
+  if (own !== undefined) return peopleIn(election, new Map([[election.uuid, own]]))
+  const hasExchanges = (election.situation.exchanges ?? []).length > 0
+  return peopleIn(election, hasExchanges ? await acceptedRegisters(election) : new Map(), true)
+}
+
+/** Returns the people of {@link paperElectorateOf} who are in a register. */
 export async function paperPeopleOf(
   election: ElectionVisit,
 ): Promise<readonly RegisteredVoter[] | undefined> {
-  const own = await peopleIn(election, (await registerOf(election)) ?? (await keptRegister(election)))
-  if (own !== undefined || (election.situation.exchanges ?? []).length === 0) return own
-  const all = await Promise.all(
-    [...(await acceptedRegisters(election))].map(async ([exchange, path]) =>
-      (await readRegister(exchange, path)).map((person) => ({
-        ...registeredVoter(person),
-        isTicket: true,
-      })),
-    ),
-  )
-  return all.length === 0 ? undefined : all.flat()
+  return (await paperElectorateOf(election))?.people
 }
 
-function registeredVoter(
-  { name, id = '', email = '', credentialOf }: Registered,
-  others: readonly string[] = [],
-): RegisteredVoter {
-  const cells = [id, ...others, email].filter((cell) => cell !== '')
-  return { name, about: cells.slice(0, CELLS_SHOWN).join(', '), credential: toHex(credentialOf()), cells }
-}
-
-async function readPeople(election: ElectionVisit, register: string): Promise<readonly RegisteredVoter[]> {
-  const registered = await readRegister(election.uuid, register)
-  // The register was made from this list, in its order.
-  const listed = await listOf(election)
-  return registered.map((person, i) =>
-    registeredVoter(person, listed[i]?.name === person.name ? listed[i].others : []),
-  )
+/** `registers` has the paths by the ids (UUID) of their elections. */
+async function peopleIn(
+  election: ElectionVisit,
+  registers: ReadonlyMap<string, string>,
+  isTicket = false,
+): Promise<DeskElectorate | undefined> {
+  if (registers.size === 0) {
+    last.forget()
+    return undefined
+  }
+  const paths = [...registers.values()]
+  const read = async (): Promise<DeskElectorate> => {
+    const registered = await Promise.all([...registers].map(([uuid, path]) => readRegister(uuid, path)))
+    const list = await listOf(election)
+    const { people, absent } = electorateOf(
+      registered.flat(),
+      list.length > 0 ? list : await missingBeside(paths).catch(() => []),
+    )
+    const voters = people.map(({ credentialOf, isSecret: _, ...person }) => ({
+      ...person,
+      about: aboutOf({ ...person, others: person.listed?.others ?? [] }),
+      credential: toHex(credentialOf()),
+      ...(isTicket && { isTicket }),
+    }))
+    return { people: voters, absent }
+  }
+  return last.read(paths, read, election.journal.voters)
 }
 
 /** The voters of the accepted list; none if the file is gone. */

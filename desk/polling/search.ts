@@ -1,5 +1,6 @@
 /** Finds voters by what callers, clerks and polling stations write. */
 import { nameKey } from '../../office/voters/names.ts'
+import type { Enrolled } from '../../office/voters/paper-list.ts'
 import type { Voter } from '../../office/voters/voter-list.ts'
 
 /** A voter whose public credential is known. */
@@ -21,9 +22,15 @@ export interface KnownVoter {
 }
 
 /** A voter in the register of this desk. */
-export interface RegisteredVoter extends KnownVoter {
-  /** All cells of the lists but the name. */
-  readonly cells: readonly string[]
+export interface RegisteredVoter extends KnownVoter, Enrolled {}
+
+/** Cells that tell two people apart. */
+const CELLS_SHOWN = 3
+
+/** Returns what tells a person from others of this name. */
+export function aboutOf({ id = '', email = '', others = [] }: Omit<Voter, 'weight'>): string {
+  const cells = [id, ...others, email].filter((cell) => cell !== '')
+  return cells.slice(0, CELLS_SHOWN).join(', ')
 }
 
 /** Finds people by parts of their names, numbers or addresses, in any order and spelling. */
@@ -40,37 +47,6 @@ export function findPeople<T extends Pick<KnownVoter, 'name' | 'about'>>(
     const key = `${nameKey(name)} ${nameKey(about)}`
     return words.every((word) => key.includes(word))
   })
-}
-
-/** Finds the voter that a line of a list means. Other cells tell people of one name apart. A line can also have a number or an e-mail address instead of the name. */
-export function matcherOf<T extends Pick<RegisteredVoter, 'name' | 'cells'>>(
-  people: readonly T[],
-): (line: Pick<Voter, 'name' | 'id' | 'email' | 'others'>) => T | 'several' | undefined {
-  const named = groupsOf(people, ({ name }) => [name])
-  const numbered = groupsOf(people, ({ cells }) => cells)
-  return ({ name, id = '', email = '', others = [] }) => {
-    const key = nameKey(name)
-    const found = named.get(key) ?? numbered.get(key) ?? []
-    if (found.length < 2) return found[0]
-    const told = new Set([id, email, ...others].map(nameKey).filter((cell) => cell !== ''))
-    const fitting = found.filter(({ cells }) => cells.some((cell) => told.has(nameKey(cell))))
-    return fitting.length === 1 ? fitting[0] : 'several'
-  }
-}
-
-/** People by each of their texts, in any spelling. */
-function groupsOf<T>(
-  people: readonly T[],
-  textsOf: (person: T) => readonly string[],
-): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>()
-  for (const person of people)
-    for (const key of new Set(textsOf(person).map(nameKey))) {
-      const group = groups.get(key)
-      if (group === undefined) groups.set(key, [person])
-      else group.push(person)
-    }
-  return groups
 }
 
 /** The first two groups of a voting code, or a whole one without hyphens. */

@@ -141,10 +141,10 @@ function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, 
  * Returns a function that finds the voter that a line of a register means. Name, number and address must not
  * contradict.
  */
-function finderOf(
-  list: readonly Voter[],
-  directory: Directory<Voter>,
-): (person: Person) => Voter | undefined {
+export function finderOf<T extends Person>(
+  list: readonly T[],
+  directory: Directory<T> = new Directory(list),
+): (person: Person) => T | undefined {
   const exact = new Map(list.map((voter) => [personKey(voter), voter]))
   return (person) => {
     const found = exact.get(personKey(person)) ?? directory.find(person)
@@ -157,7 +157,7 @@ export function personKey({ name, id = '', email = '' }: Person): string {
   return [name, id, email].map(nameKey).join('\n')
 }
 
-function isSamePerson(person: Person, voter: Voter): boolean {
+function isSamePerson(person: Person, voter: Person): boolean {
   const [name, id, email] = personKey(person).split('\n')
   const own = personKey(voter).split('\n')
   // An entry that a voter has handed in can have the number or the address in place of the name.

@@ -13,7 +13,7 @@ import {
   refuse,
   toHex,
 } from '../../base/index.ts'
-import { type Enrolment, type EnrolmentTexts, enrolmentTexts } from '../../election/index.ts'
+import { type Enrolment, type EnrolmentTexts, enrolmentTexts, isCredential } from '../../election/index.ts'
 import { headingKey, kindOf } from '../reading/headings.ts'
 import { readList } from '../reading/read.ts'
 import { readTextBytes } from '../reading/text.ts'
@@ -98,7 +98,7 @@ function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
     rows
       .slice(top + 1)
       .filter(({ cells }) => !isHeadingOfEntries(cells))
-      .map(({ number, cells }) => ({ place: `line ${number}`, enrolment: ofCells(cells, nameAt) })),
+      .map(({ number, cells }) => ({ place: `line ${number}`, enrolment: ofRow(cells, nameAt) })),
   )
 }
 
@@ -109,9 +109,28 @@ function isHeadingOfEntries(cells: readonly string[]): boolean {
   return cells.some((cell) => headingKey(cell) === 'credential') && !cells.some((cell) => /\d/.test(cell))
 }
 
+/**
+ * The file also serves as a register, which takes name and credential from their columns. So a row is malformed if
+ * it has a second credential, or another name beside the credential.
+ */
+function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined {
+  const entry = ofCells(cells, nameAt)
+  if (entry === undefined) return undefined
+  const own = toHex(entry.credential)
+  const credentials = cells.filter(
+    (cell) => cell !== entry.name && (isCredential(cell) || fromHex(cell, CREDENTIAL_BYTES) !== undefined),
+  )
+  if (credentials.some((cell) => cell.toLowerCase() !== own)) return undefined
+  const isTwice = credentials.length > 0 && cells.some((cell) => WHOLE_ENTRY.test(cell))
+  return isTwice && cells[Math.max(nameAt, 0)] !== entry.name ? undefined : entry
+}
+
+/** The end of a cell that has a whole entry. */
+const WHOLE_ENTRY = /,[\da-f]{64},[\da-f]{128}$/i
+
 /** The credential and the proof show by their lengths what they are. Without a heading, the name is the only other cell, or the one before them. */
 function ofCells(cells: readonly string[], nameAt: number): Enrolment | undefined {
-  const line = cells.find((cell) => /,[\da-f]{64},[\da-f]{128}$/i.test(cell))
+  const line = cells.find((cell) => WHOLE_ENTRY.test(cell))
   if (line !== undefined) {
     const [credential = '', proof = ''] = line.split(',').slice(-2)
     const name = line.slice(0, -credential.length - proof.length - 2).replace(/^"([\s\S]*)"$/, '$1')

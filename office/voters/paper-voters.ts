@@ -5,14 +5,17 @@
 import { fromHex, toHex } from '../../base/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError } from '../error.ts'
-import { PAPER_FAULTS_MAX } from '../limits.ts'
+import { readBytesAs } from '../files.ts'
+import { PAPER_FAULTS_MAX, VOTERS_BYTES_MAX } from '../limits.ts'
 import { labelOf } from './compare.ts'
-import { Directory, type Person } from './directory.ts'
+import type { Person } from './directory.ts'
+import { missingBeside } from './missing.ts'
 import { nameKey } from './names.ts'
 import { readPaperCode } from './paper-codes.ts'
+import { type Doubt, electorateOf, matchPaperList, type PaperRow } from './paper-list.ts'
 import { CREDENTIAL_BYTES, type Registered, readRegister } from './register.ts'
 import { readScans } from './scans.ts'
-import type { VoterOptions } from './voter-list.ts'
+import { readVoterList, type Voter, type VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
 
 /** A voter who voted on paper. */
@@ -35,6 +38,8 @@ export interface PaperVoter {
 export interface PaperOptions extends VoterOptions {
   /** The name or number of the polling station, if the file has codes. It must then have nothing else. */
   readonly station?: string | undefined
+  /** The path of the list of all voters. Without it, the lists of missing voters beside the registers are read. */
+  readonly voters?: string | undefined
 }
 
 /** Reads the voters of a file, each once, and looks them up in the registers by number, e-mail address or name. */
@@ -54,27 +59,25 @@ export async function readPaperVoters(
   }
   const list = await votersIn(file, options, desk)
   const people = await readRegisters(uuid, registers)
-  const register = new Directory(people)
   const holderOf = holdersAmong(people)
-  const lost = list.leftOut.find(({ text }) => register.find({ name: text }) !== undefined)
-  if (lost !== undefined)
-    throw new OfficeError(
-      'voters-invalid',
-      `${file}: line ${lost.line}: "${lost.text}" looks like a heading or sum, but is also a voter; ` +
-        "delete the line, or write the voter's public credential instead",
-    )
+  const rows = matchPaperList(list, electorateOf(people, await listedVoters(registers, options)))
+  const notes = rows.flatMap((row) =>
+    'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],
+  )
+  if (notes.length > 0) throw new OfficeError('voters-invalid', `${file}: ${listed(notes)}${REASONS.note}`)
   const faults: string[] = []
   const voters = new Map<string, PaperVoter>()
   const codeFaults: string[] = []
-  for (const [i, voter] of list.voters.entries()) {
+  for (const row of rows) {
+    const { line, written: voter } = row
     const code = readPaperCode(voter.name, { uuid })
     if (code !== undefined && 'fault' in code) {
-      codeFaults.push(`line ${list.lines[i]}: ${code.fault}`)
+      codeFaults.push(`line ${line}: ${code.fault}`)
       continue
     }
     const bare = fromHex(voter.name, CREDENTIAL_BYTES)
-    const found = bare === undefined ? personIn(register, voter) : byCredential(bare, holderOf(bare))
-    if (typeof found === 'string') faults.push(`line ${list.lines[i]}: "${voter.name}"${found}`)
+    const found = bare === undefined ? personIn(row) : byCredential(bare, holderOf(bare))
+    if (typeof found === 'string') faults.push(`line ${line}: "${voter.name}"${found}`)
     else voters.set(toHex(found.credential), found)
   }
   if (codeFaults.length > 0)
@@ -88,16 +91,38 @@ export async function readPaperVoters(
   )
 }
 
-/** Finds the voter that a line names, or returns the reason to add to the fault. */
-function personIn(register: Directory<Found>, line: Person): PaperVoter | string {
-  const found = register.find(line)
-  if (found === undefined) return ''
-  if (found === 'several') return ' (several voters have this name; add their numbers)'
+async function listedVoters(
+  registers: readonly string[],
+  { voters }: PaperOptions,
+): Promise<readonly Voter[]> {
+  if (voters === undefined) return missingBeside(registers)
+  // The options for columns are about the station's list.
+  const read = (bytes: Uint8Array): ReturnType<typeof readVoterList> =>
+    readVoterList(bytes, { hiddenRows: 'keep' })
+  return (await readBytesAs(voters, VOTERS_BYTES_MAX, read)).voters
+}
+
+/** What follows the text of a line in a message. */
+const REASONS: Readonly<Record<Doubt, string>> = {
+  unknown: '',
+  several: ' (several voters have this name; add their numbers)',
+  differs:
+    ' (the register has this name with another number or address; if it is the same person, correct the line, ' +
+    'and if it is a person who has not enrolled, delete it)',
+  absent: ' (this voter is on the list of voters; delete the line if the voter has not enrolled)',
+  note:
+    ' looks like a title, heading or sum, but is also a voter. If the voter voted on paper, write the ' +
+    "voter's number or public credential in place of the name, below the heading. If not, delete or reword the line",
+}
+
+/** Returns the voter that a row names, or the reason to add to the fault. */
+function personIn(row: PaperRow<Found>): PaperVoter | string {
+  if ('doubt' in row)
+    return row.owner
+      ? ` (the number or address on this line belongs to "${row.owner.name}")`
+      : REASONS[row.doubt]
+  const { voter: found, written: line } = row
   const isNamed = nameKey(found.name) === nameKey(line.name)
-  const named = register.find({ name: line.name })
-  // People check the names of a list, so a number must not choose another voter.
-  if (!isNamed && named !== undefined && named !== found)
-    return ` (the number or address on this line belongs to "${found.name}")`
   const others = found.others.map((other) => other.credentialOf())
   return {
     name: line.name,

@@ -28,6 +28,8 @@ import type { VoterOptions } from './voter-list.ts'
 
 export interface StrikeOptions extends OfficeOptions, VoterOptions {
   readonly register?: readonly string[]
+  /** The path of the list of all voters, which shows people of one name who are in no register. */
+  readonly voters?: string
   /** Uses a register that is not the one with which this registrar signed the roll. */
   readonly despiteRegister?: boolean
 }

@@ -181,7 +181,7 @@ function labelOf({ cells }: Row): string {
 const FOOTER_ROWS_MAX = 3
 
 /** Joins the halves of a name: the family name comes first in Chinese, Japanese and Korean. */
-function nameIn(cells: readonly string[], { name }: Columns): string {
+export function nameIn(cells: readonly string[], { name }: Columns): string {
   const parts = name.map((i) => cells[i] ?? '')
   return cleanName(
     (/[\p{Script=Han}\p{Script=Hangul}\p{Script=Hiragana}\p{Script=Katakana}]/u.test(parts[0] ?? '')

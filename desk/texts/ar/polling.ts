@@ -123,6 +123,10 @@ export const PAPER: Texts['paper'] = {
   unclear: 'غير واضح',
   severalPeople: (name) => `${name}: أكثر من شخص`,
   noPerson: (name) => `${name}: لا أحد`,
+  otherDetails: (name) => `${name}: لهذا الاسم رقم أو عنوان آخر في قائمة الناخبين`,
+  absentPerson: (name) => `${name}: لم يُعثر على تسجيل`,
+  likeHeading: (name) => `${name}: يبدو عنوانًا أو رأس عمود أو مجموعًا، لكنه اسم ناخب أيضًا`,
+  absentStory: 'هؤلاء الأشخاص في قائمة الناخبين، لكن لا يوجد لهم تسجيل هنا. لا تختر شخصًا آخر بالاسم نفسه.',
   unclearStory:
     'لا توضع علامات على الأسماء غير الواضحة. تجدها في الصفحة التالية، وتضع عليها العلامات واحدًا واحدًا.',
   take: (count) => `ضع علامة على ${votersObject(count)}`,

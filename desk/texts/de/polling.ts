@@ -130,6 +130,14 @@ export const PAPER: Texts['paper'] = {
   unclear: 'Nicht eindeutig',
   severalPeople: (name) => `${name}: mehrere Personen`,
   noPerson: (name) => `${name}: niemand`,
+  otherDetails: (name) =>
+    `${name}: Im Wählerverzeichnis steht bei diesem Namen eine andere Nummer oder Adresse`,
+  absentPerson: (name) => `${name}: keine Anmeldung gefunden`,
+  likeHeading: (name) =>
+    `${name}: sieht aus wie ein Titel, eine Überschrift oder eine Summe, ist aber auch ein Wähler`,
+  absentStory:
+    'Diese Personen stehen im Wählerverzeichnis, aber hier liegt keine Anmeldung von ihnen vor. ' +
+    'Wählen Sie keine andere Person mit demselben Namen aus.',
   unclearStory:
     'Namen, die nicht eindeutig sind, werden nicht abgehakt. Sie finden sie auf der nächsten Seite und haken sie dort einzeln ab.',
   take: (count) => (count === 1 ? '1 Wähler abhaken' : `${count} Wähler abhaken`),

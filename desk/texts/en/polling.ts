@@ -129,6 +129,11 @@ export const PAPER = {
   unclear: 'Not clear',
   severalPeople: (name: string) => `${name}: several people`,
   noPerson: (name: string) => `${name}: nobody`,
+  otherDetails: (name: string) => `${name}: the list of voters has another number or address for this name`,
+  absentPerson: (name: string) => `${name}: no enrolment found`,
+  likeHeading: (name: string) => `${name}: looks like a title, heading or sum, but is also a voter`,
+  absentStory: `These people are on the list of voters, but this desk has no enrolment for them. \
+Do not choose another person with the same name.`,
   unclearStory:
     'Names that are not clear are not ticked off. You find them on the next page, and tick them off one by one.',
   take: (count: number): string => (count === 1 ? 'Tick off 1 voter' : `Tick off ${count} voters`),

@@ -125,6 +125,12 @@ export const PAPER: Texts['paper'] = {
   unclear: 'Dudosos',
   severalPeople: (name) => `${name}: varias personas`,
   noPerson: (name) => `${name}: nadie`,
+  otherDetails: (name) => `${name}: la lista de votantes tiene otro número u otra dirección para este nombre`,
+  absentPerson: (name) => `${name}: no se ha encontrado su inscripción`,
+  likeHeading: (name) => `${name}: parece un título, un encabezado o una suma, pero también es un votante`,
+  absentStory:
+    'Estas personas están en la lista de votantes, pero aquí no consta su inscripción. ' +
+    'No elija a otra persona con el mismo nombre.',
   unclearStory:
     'Los nombres dudosos no se marcan. Los encontrará en la página siguiente, para marcarlos uno a uno.',
   take: (count) => `Marcar a ${voters(count)}`,

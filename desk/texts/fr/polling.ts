@@ -131,6 +131,14 @@ export const PAPER: Texts['paper'] = {
   unclear: 'À éclaircir',
   severalPeople: (name) => `${name} : plusieurs personnes`,
   noPerson: (name) => `${name} : personne`,
+  otherDetails: (name) =>
+    `${name} : la liste des électeurs indique un autre numéro ou une autre adresse pour ce nom`,
+  absentPerson: (name) => `${name} : aucune inscription trouvée`,
+  likeHeading: (name) =>
+    `${name} : ressemble à un titre, à un en-tête ou à un total, mais c’est aussi un électeur`,
+  absentStory:
+    'Ces personnes sont sur la liste des électeurs, mais leur inscription n’est pas connue ici. ' +
+    'Ne choisissez pas une autre personne du même nom.',
   unclearStory:
     'Les noms à éclaircir ne sont pas cochés. Vous les trouverez sur la page suivante, où vous les cocherez un par un.',
   take: (count) => `Cocher ${voters(count)}`,

@@ -123,6 +123,11 @@ export const PAPER: Texts['paper'] = {
   unclear: 'はっきりしない名前',
   severalPeople: (name) => `${name}：複数の人がいます`,
   noPerson: (name) => `${name}：名簿にありません`,
+  otherDetails: (name) => `${name}：名簿では、この名前の番号またはアドレスが異なります`,
+  absentPerson: (name) => `${name}：登録が見つかりません`,
+  likeHeading: (name) => `${name}：表題、見出し、合計のように見えますが、同じ名前の有権者がいます`,
+  absentStory:
+    '次の人は有権者の名簿にありますが、ここには登録の記録がありません。同じ名前の別の人を選ばないでください。',
   unclearStory:
     'はっきりしない名前には、印を付けません。次のページに表示されるので、一人ずつ探して印を付けてください。',
   take: (count) => `有権者${count}人に印を付ける`,

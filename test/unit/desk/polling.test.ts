@@ -152,7 +152,7 @@ describe('the desk while people vote', () => {
         brought.text,
         /Found among the voters<\/dt><dd>1<br><bdi>Cy.*Ticked off already<\/dt><dd>1</s,
       )
-      assert.match(brought.text, /Ada Müller: several people<br>Benn: nobody/)
+      assert.match(brought.text, /Ada Müller \(99\): several people<br>Benn: nobody/)
       const seen = /name="seen" value="(\w+)"/.exec(brought.text)?.[1] ?? ''
       const taken = await browser.send('paper', { election, does: 'take', seen })
       assert.match(taken.text, /Still to be found.*Benn.*2 voters are ticked off/s)

@@ -1,0 +1,26 @@
+/** The voters who have not enrolled, as `psephos enrolment roll` lists them beside its registers. */
+import { basename, dirname, join, resolve } from 'node:path'
+import { isUuid } from '../../election/index.ts'
+import { exists } from '../../node/home/home.ts'
+import { readBytesAs } from '../files.ts'
+import { VOTERS_BYTES_MAX } from '../limits.ts'
+import { personKey } from './compare.ts'
+import { readVoterList, type Voter } from './voter-list.ts'
+
+/** Reads the lists of missing voters that belong to these registers. Each voter is returned once. */
+export async function missingBeside(registers: readonly string[]): Promise<readonly Voter[]> {
+  const folders = registers
+    .map((path) => dirname(resolve(path)))
+    // The register of an exchange is in a directory of its own, below the list.
+    .flatMap((folder) => (isUuid(basename(folder)) ? [folder, dirname(folder)] : [folder]))
+  const voters = new Map<string, Voter>()
+  for (const folder of new Set(folders))
+    for (const path of [join(folder, 'missing.csv'), join(folder, 'missing.xlsx')]) {
+      if (!(await exists(path))) continue
+      const list = await readBytesAs(path, VOTERS_BYTES_MAX, (bytes) =>
+        readVoterList(bytes, { nameColumn: 'name' }),
+      )
+      for (const voter of list.voters) voters.set(personKey(voter), voter)
+    }
+  return [...voters.values()]
+}

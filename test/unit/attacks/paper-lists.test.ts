@@ -1,0 +1,105 @@
+import assert from 'node:assert/strict'
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { toHex, unwrap } from '../../../base/index.ts'
+import {
+  compareCredentials,
+  createCredential,
+  createEnrolment,
+  publicCredential,
+  publicCredentialsJson,
+} from '../../../election/index.ts'
+import { enrolmentLine, readEnrolments } from '../../../office/voters/enrolments-file.ts'
+import { readPaperVoters } from '../../../office/voters/paper-voters.ts'
+import { atADesk } from '../../support/desk.ts'
+import { anOpenElection, aRoll, keyOf, secretOf, seededRandom } from '../../support/ledger-builders.ts'
+
+const UUID = 'WnyhTPYF4WmyKH'
+const NAMES = ['Ada', 'Ben', 'Jina', 'Soma']
+const KEYS = NAMES.map((_, i) => toHex(publicCredential(secretOf(i))))
+const LINES = NAMES.map((name, i) => `${name},${KEYS[i]},${11 + i},v${i}@town.example`)
+const REGISTER = ['name,credential,number,email', ...LINES].join('\n')
+const MISSING = 'name,number,email\nBen,99,\n'
+
+/** Returns the register's names of the voters that the command finds. */
+async function found(list: string, files: Readonly<Record<string, string>> = {}): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'psephos-paper-'))
+  const path = (name: string): string => join(folder, name)
+  try {
+    for (const [name, text] of Object.entries({ 'list.csv': list, 'register.csv': REGISTER, ...files }))
+      await writeFile(path(name), text)
+    const options = 'voters.csv' in files ? { voters: path('voters.csv') } : {}
+    const desk = { confirms: async () => true }
+    const voters = await readPaperVoters(UUID, path('list.csv'), [path('register.csv')], options, desk)
+    return voters.map(({ credential }) => NAMES[KEYS.indexOf(toHex(credential))]).join()
+  } finally {
+    await rm(folder, { recursive: true })
+  }
+}
+
+describe('lists of a polling station', () => {
+  it('do not strike off a voter whose number or address differs', async () => {
+    await assert.rejects(found('name,number\nBen,99\n'), /line 2: "Ben".*another number/)
+    await assert.rejects(found('name,email\nBen,new@town.example\n'), /line 2: "Ben".*another number/)
+  })
+
+  it('do not strike off the namesake of a voter who has not enrolled', async () => {
+    for (const files of [{ 'missing.csv': MISSING }, { 'voters.csv': `${MISSING}Ben,12,\nAda,11,\n` }]) {
+      await assert.rejects(found('Ada\nBen\n', files), /line 2: "Ben" \(several/)
+      await assert.rejects(found('name,number\nBen,99\n', files), /line 2: "Ben".*not enrolled/)
+      assert.equal(await found('name,number\nBen,12\nAda,\n', files), 'Ben,Ada')
+    }
+  })
+
+  it('lose no voter whose name reads as a heading or sum', async () => {
+    await assert.rejects(found('Jina\nAda\n'), /line 1: "Jina"/)
+    await assert.rejects(found('Ada\nJina\nBen\n'), /line 1: "Ada"; line 2: "Jina"/)
+    await assert.rejects(found('name,number\nSoma,14\nAda,11\n'), /line 2: "Soma"/)
+  })
+
+  it('can have titles, sums, addresses and misspelt names', async () => {
+    const list = 'Station 3,,\nname,number,street\nAda,11,Hill 3\nBenn,12,Dale 4\nTotal,13,\n'
+    assert.equal(await found(list), 'Ada,Ben')
+    assert.equal(await found('Jina\n13\nv3@town.example\n'), 'Jina,Soma')
+  })
+
+  it('leave such lines to the clerk at the desk, whose search shows a namesake who has not enrolled', () =>
+    atADesk(async ({ chain, folder, restart }) => {
+      const registrars = [keyOf('registrar 1'), keyOf('registrar 2')]
+      const draft = { registrars, closesAt: Date.now() + 3_600_000 }
+      const election = anOpenElection(chain, { voters: 4, draft })
+      const place = join(folder, 'elections', election, 'credentials')
+      const roll = aRoll(4).toSorted((a, b) => compareCredentials(a.credential, b.credential))
+      await mkdir(place, { recursive: true })
+      await writeFile(join(place, 'roll.json'), publicCredentialsJson(roll, false))
+      await writeFile(join(place, 'register.csv'), REGISTER)
+      await writeFile(join(place, 'missing.csv'), MISSING)
+      const browser = await restart()
+      const send = async (fields: Readonly<Record<string, string | Buffer>>): Promise<string> =>
+        (await browser.send('paper', { election, ...fields })).text
+      const text = await send({ does: 'bring', pasted: 'name,number\nBen,99\nSoma,14\nAda,7\n' })
+      assert.match(text, /Found among the voters<\/dt><dd>0/)
+      assert.match(
+        text,
+        /Ben \(99\): no enrolment.*Soma: looks like.*Ada \(7\): the list of voters has another/,
+      )
+      const seen = /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
+      assert.match(await send({ does: 'take', seen }), /Still to be found.*Ben \(99\).*Soma.*Ada \(7\)/s)
+      assert.match(await send({ does: 'find', name: 'Ben' }), /12, v1@.*no enrolment for them.*Ben.*99/s)
+      const file = Buffer.from(`name,about,credential\nBen,99,${KEYS[1]}\n`)
+      assert.doesNotMatch(await send({ does: 'take-over', file }), /1 voter is ticked off/)
+    }))
+})
+
+describe('a file of entries', () => {
+  it('has no row that a register would read as another name or credential', () => {
+    const mal = createEnrolment(UUID, 'Mal', createCredential(seededRandom('Mal')), seededRandom('proof'))
+    const [line, own] = [enrolmentLine(mal), toHex(mal.credential)]
+    const isEntry = (row: string): boolean =>
+      unwrap(readEnrolments(Buffer.from(`name,credential,proof\n${row}\n`)))[0]?.enrolment !== undefined
+    assert.equal(isEntry(`Mal,${KEYS[1]},"${line}"`), false)
+    assert.equal(isEntry(`Ben,${own},"${line}"`), false)
+    assert.equal(isEntry(`Mal,${own},"${line}"`), true)
+  })
+})

@@ -174,7 +174,7 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
           const situation = { election: { record: record(election) }, exchanges, files: {} }
           const path = { value: join(folder, 'elections', election) }
           const own: unknown = Object.create(ElectionFolder.prototype, { path })
-          const visit = { uuid: election, folder: own, situation } as unknown as ElectionVisit
+          const visit = { uuid: election, folder: own, situation, journal: {} } as unknown as ElectionVisit
           return (await paperPeopleOf(visit))?.map(({ name }) => name).sort()
         },
       })

@@ -118,7 +118,7 @@ function withClerk(access: 'log-in' | 'hidden', use: (clerk: Clerk) => Promise<v
           }))
           const situation = { election: { record: record(election) }, exchanges, files: {} }
           const own: unknown = Object.create(ElectionFolder.prototype, { path: { value: path } })
-          const visit = { uuid: election, folder: own, situation } as unknown as ElectionVisit
+          const visit = { uuid: election, folder: own, situation, journal: {} } as unknown as ElectionVisit
           return (await paperPeopleOf(visit))?.map(({ name }) => name)
         },
       })

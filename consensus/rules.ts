@@ -89,12 +89,15 @@ function prepare(turn: Turn): void {
   sign(turn, { kind: 'prepare', statement: { kind: 'prepare', height, round, blockId } })
 }
 
-/** [R9] Once a quorum has prepared one block in our round, no other block can become final in this round, so we keep its certificate. */
+/**
+ * [R9] Once a quorum has prepared one block in our round, no other block can become final in this round, so
+ * we keep its certificate. The block must have been proposed to us: our round changes have to carry it.
+ */
 function noticePrepared(turn: Turn): void {
-  const { n, round, prepared } = turn.state
+  const { n, round, prepared, blocks } = turn.state
   if (prepared?.round === round) return
   const decided = decidedBlock(votesOf(turn.state, round).prepares, quorum(n))
-  if (decided === undefined) return
+  if (decided === undefined || !blocks.has(decided.blockId)) return
   fire(turn, 'R1', 'R9')
   const prepares = decided.votes.slice(0, quorum(n))
   turn.state = { ...turn.state, prepared: { round, blockId: decided.blockId, prepares } }

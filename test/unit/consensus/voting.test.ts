@@ -56,7 +56,7 @@ describe('prepares', () => {
 
   it('[R9] of a quorum are carried on even for a block that we have not found valid', () => {
     const h = aHeight({ self: 3 })
-    const { effects } = run(h.start, { type: 'work' }, ...h.prepares([0, 1, 2], 0, block(1)), {
+    const { effects } = run(h.start, h.proposal(0, block(1)), ...h.prepares([0, 1, 2], 0, block(1)), {
       type: 'timeout',
       round: 0,
     })
@@ -66,6 +66,14 @@ describe('prepares', () => {
         statement: { kind: 'roundChange', height: 4, round: 1, prepared: { round: 0, blockId: block(1) } },
         prepares: h.preparesFor(0, block(1)),
       },
+    ])
+  })
+
+  it('[R9] of a quorum are not carried on for a block that was not proposed to us', () => {
+    const h = aHeight({ self: 3 })
+    const seen = run(h.start, h.proposal(0, block(2)), ...h.prepares([0, 1, 2], 0, block(1)))
+    assert.deepEqual(drafts(run(seen.state, { type: 'timeout', round: 0 }).effects), [
+      { kind: 'roundChange', statement: { kind: 'roundChange', height: 4, round: 1 }, prepares: [] },
     ])
   })
 

@@ -4,7 +4,7 @@ import { MAX_GOSSIP_BATCH_BYTES } from '../limits.ts'
 
 /** `find` returns undefined for transactions that this node does not have. */
 export async function* offeredAnswer(
-  ids: readonly Uint8Array[],
+  ids: Iterable<Uint8Array>,
   find: (id: Uint8Array) => Promise<OfferedTransaction | undefined>,
 ): AsyncGenerator<Uint8Array> {
   let batch: OfferedTransaction[] = []

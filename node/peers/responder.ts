@@ -74,14 +74,14 @@ function serveChain(dependencies: ResponderDependencies): void {
       yield chunk
     }
   })
-  transport.handle('transactions', async function* (_from, request) {
-    for (const id of accepted(decodeIds(request))) {
+  transport.handle('transactions', async function* (_from, request, signal) {
+    for (const id of wantedIds(request, signal)) {
       const found = agreement.transaction(toHex(id))?.bytes ?? (await ballots.transaction(id))
       if (found !== undefined) yield found
     }
   })
-  transport.handle('offered', async function* (_from, request) {
-    yield* offeredAnswer(accepted(decodeIds(request)), async (id) => {
+  transport.handle('offered', async function* (_from, request, signal) {
+    yield* offeredAnswer(wantedIds(request, signal), async (id) => {
       const waiting = agreement.transaction(toHex(id))
       if (waiting !== undefined) return waiting
       const bytes = await ballots.transaction(id)
@@ -98,6 +98,14 @@ function serveChain(dependencies: ResponderDependencies): void {
     const { uuid, from } = accepted(decodeActsRequest(request))
     yield encodeHeights(await store.heightsOf(subjectOf(uuid), from, MAX_ACT_HEIGHTS))
   })
+}
+
+/** The ids of a request, until it is cancelled. Its place is free then, so no limit would count later reads. */
+function* wantedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Array> {
+  for (const id of accepted(decodeIds(request))) {
+    if (signal.aborted) return
+    yield id
+  }
 }
 
 /** Tells what this node has reached, signed and heard. */

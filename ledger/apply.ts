@@ -136,7 +136,12 @@ function cutText(text: string, maxBytes: number): string {
   return `${cut}\u2026`
 }
 
-/** Adds a chunk to its roll. A chunk with a new roll hash replaces the same registrar's unfinished roll. */
+/**
+ * Adds a chunk to its roll. A chunk with a new roll hash replaces the same registrar's unfinished roll.
+ *
+ * From version 4 on, a chunk that completes a false roll drops that roll. Finding the fault can take seconds,
+ * and after a refusal the registrar could make every proposer find it again.
+ */
 export function applyRollChunk(
   election: ElectionState,
   chunk: TransactionOf<'rollChunk'>,
@@ -146,7 +151,11 @@ export function applyRollChunk(
   const isSame = before !== undefined && equalBytes(before.hash, chunk.rollHash)
   const bytes = flatEntries(chunk.entries)
   const next = withChunk(isSame ? before : newPendingRoll(chunk), chunk.index, bytes)
-  if (!next.ok) return next
+  if (!next.ok) {
+    if (!isSame || election.record.safeguards === undefined) return next
+    removeChunks(election, before, log)
+    return ok({ ...election, rolls: election.rolls.filter((roll) => roll !== before) })
+  }
   if (before !== undefined && !isSame) removeChunks(election, before, log)
   log.put(chunkKey(election.index, chunk.registrar, chunk.index), bytes)
   const rolls = isSame

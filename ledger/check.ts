@@ -19,6 +19,7 @@ import { checkPaperTotals } from './paper-totals.ts'
 import { checkChunk, checkNextChunk } from './pending-roll.ts'
 import { hasPlace } from './place-set.ts'
 import { voterOf } from './roll.ts'
+import { checkRollShare } from './roll-share.ts'
 import { safeguarded } from './safeguards.ts'
 import { verifyAuthor } from './sign.ts'
 import { phaseAfterOpen } from './sorting.ts'
@@ -75,7 +76,10 @@ export function checkIn(
     if (!election.record.draft.registrars.some((key) => equalBytes(key, registrar)))
       return refuse('unknown-registrar', `the election has no registrar with the key ${toHex(registrar)}`)
   }
-  if (kind === 'rollChunk') return checkRollChunk(election, transaction, time)
+  if (kind === 'rollChunk') {
+    const checked = checkRollChunk(election, transaction, time)
+    return checked.ok && hasLimits ? checkRollShare(state, transaction.registrar) : checked
+  }
   if (kind === 'rollSignature') return checkRollSignature(election, transaction, time)
   if (kind === 'rollStrike') return checkStrike(election, transaction, time)
   if (kind === 'ticketStrike') return checkTickets(election, transaction, time, find)

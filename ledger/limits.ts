@@ -188,6 +188,11 @@ export const ROLL_CHUNKS_DEPTH: number = ROLL_DEPTH - CHUNK_DEPTH
 export const MAX_ROLL_CHUNKS: number = 2 ** ROLL_CHUNKS_DEPTH
 /** Maximum times that a registrar replaces its roll. Each roll costs every node work and space. */
 export const MAX_ROLL_REPLACEMENTS = 8
+/**
+ * Maximum chunks of one registrar's rolls that are not accepted yet, over all elections: four of the largest
+ * rolls, or about 200 MB of every node's memory.
+ */
+export const MAX_PENDING_CHUNKS: number = 4 * MAX_ROLL_CHUNKS
 
 // ---- paper ------------------------------------------------------------------------------------------------
 

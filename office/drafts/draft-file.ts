@@ -3,10 +3,10 @@
  * field has a default, and an error names each unknown field.
  */
 import * as z from 'zod'
-import { ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 import { checkDraft, type ElectionDraft, type Genesis, type Party } from '../../ledger/index.ts'
 import { readTime as readAnyTime } from '../reading/times.ts'
-import { readTrustees } from './draft-trustees.ts'
+import { partyCalled, readTrustees } from './draft-trustees.ts'
 import { readQuestions } from './questions.ts'
 import { certifiedDescription, TRANSLATIONS_FIELD } from './translations.ts'
 
@@ -110,7 +110,7 @@ function keysOf(
   if (names === undefined) return ok(parties.map((party) => party.publicKey))
   const keys: Uint8Array[] = []
   for (const name of names) {
-    const party = parties.find((candidate) => candidate.name === name || toHex(candidate.publicKey) === name)
+    const party = partyCalled(name, parties)
     if (party === undefined)
       return refuse(
         'draft-invalid',

@@ -1,16 +1,16 @@
 /** Drafts a poll over several electorates. Each of them can have exchanges of its own, all of which are held at the same times. */
-import type { Refusal, Result } from '../../base/index.ts'
+import { equalBytes, type Refusal, type Result } from '../../base/index.ts'
 import type { ElectionDraft, IdentifiedPoll } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { Pen } from '../offices.ts'
 import { draftExchanges, type ExchangedDraft, planAll } from './draft-exchanged.ts'
-import { exchangePreview, exchangeWarnings, sizesPreview } from './exchange-drafts.ts'
+import { contentOf, exchangePreview, exchangeWarnings, sizesPreview } from './exchange-drafts.ts'
 import type { ExchangeFields } from './exchange-field.ts'
 import type { ExchangeSurroundings } from './exchange-plan.ts'
 import { identifiedDrafts, type PollDraft } from './poll-file.ts'
-import { knownUuids, sendDrafts } from './send-drafts.ts'
+import { idTaken, knownUuids, sendDrafts } from './send-drafts.ts'
 
 /** A poll before it is drafted. */
 export interface PlannedPoll extends IdentifiedPoll {
@@ -92,6 +92,7 @@ export async function draftPoll(
     exchanged.length === 0
       ? await knownUuids(connection)
       : await draftExchanges(connection, exchanged, pen, timeoutS, desk)
+  for (const draft of drafts) if (known.has(draft.uuid)) await requireSame(connection, draft, pen)
   const missing = drafts.filter(({ uuid }) => !known.has(uuid))
   desk.progress(`drafting ${missing.length} elections of poll ${id}`)
   await sendDrafts(connection, missing, pen, timeoutS)
@@ -109,4 +110,16 @@ export async function draftPoll(
       return { name, election, ...(exchanges && { exchanges }) }
     }),
   }
+}
+
+/** Fails if an existing electorate is not this one. A poll's id does not cover its parties or its description. */
+async function requireSame({ client }: Connection, draft: ElectionDraft, pen: Pen): Promise<void> {
+  const { record } = orFail(await client.election(draft.uuid))
+  if (!equalBytes(record.administrator, pen.publicKey)) throw idTaken(record)
+  if (contentOf(record.draft) === contentOf(draft)) return
+  throw new OfficeError(
+    'election-exists',
+    `you have already drafted "${draft.name}" with other registrars, trustees or texts, and a draft cannot ` +
+      'be changed; give the poll another name or other times',
+  )
 }

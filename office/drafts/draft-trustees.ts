@@ -77,8 +77,13 @@ function partiesOf(
   return twice === undefined ? ok(parties) : refuse('draft-invalid', `"${field}": ${twice}`)
 }
 
+/** Finds a party by its key or its name. The key comes first, because a name can look like another's key. */
+export function partyCalled(text: string, parties: readonly Party[]): Party | undefined {
+  return parties.find((one) => toHex(one.publicKey) === text) ?? parties.find((one) => one.name === text)
+}
+
 function namedParty(field: string, name: string, { trustees }: Genesis): Result<Party, DraftRefusal> {
-  const party = trustees.find((one) => one.name === name || toHex(one.publicKey) === name)
+  const party = partyCalled(name, trustees)
   if (party !== undefined) return ok(party)
   const known = trustees.length === 0 ? 'none' : trustees.map((one) => one.name).join(', ')
   return refuse(

@@ -75,7 +75,7 @@ function requireOwn(record: ElectionRecord, sent: SignedDraft): void {
   throw idTaken(record)
 }
 
-function idTaken({ draft, administrator }: ElectionRecord): OfficeError {
+export function idTaken({ draft, administrator }: ElectionRecord): OfficeError {
   return new OfficeError(
     'id-taken',
     `the election ${draft.uuid} is not yours: ` +

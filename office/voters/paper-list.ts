@@ -51,16 +51,20 @@ type Meaning<T> =
 /** A row of the list, with its text and its meaning. */
 export type PaperRow<T> = { readonly line: number; readonly written: Person } & Meaning<T>
 
-/** Looks up all rows of a list, in their order. Titles, headings and sums that name no voter are left out. */
+/**
+ * Looks up all rows of a list, in their order. Titles, headings and sums that name no voter are left out. With
+ * `isWhole`, the electorate has every voter, so a name that one voter has is clear also beside an unknown number.
+ */
 export function matchPaperList<T extends Enrolled>(
   list: VoterList,
   electorate: Electorate<T>,
+  isWhole = false,
 ): readonly PaperRow<T>[] {
   const index = indexOf(electorate)
   const rows = list.voters.map((written, i) => ({
     line: list.lines[i]!,
     written,
-    ...meaningOf(written, index),
+    ...meaningOf(written, index, isWhole),
   }))
   const found = new Set(rows.flatMap((row) => ('voter' in row && !row.isRenamed ? [row.voter] : [])))
   const isLost = ({ voter }: Candidate<T>): boolean => voter !== undefined && !found.has(voter)
@@ -128,7 +132,11 @@ function keysOf(texts: readonly (string | undefined)[]): readonly string[] {
   return texts.map((text = '') => nameKey(text)).filter((key) => key !== '')
 }
 
-function meaningOf<T>({ name, id = '', email = '', others = [] }: Voter, index: Index<T>): Meaning<T> {
+function meaningOf<T>(
+  { name, id = '', email = '', others = [] }: Voter,
+  index: Index<T>,
+  isWhole: boolean,
+): Meaning<T> {
   const named = [index.byAny(name), index.byCell(name)].find((group) => group.length > 0)
   const owners = [index.byAny(id), index.byAny(email)].filter((group) => group.length > 0)
   const group = named ?? owners.find(({ length }) => length === 1) ?? owners[0]
@@ -139,6 +147,8 @@ function meaningOf<T>({ name, id = '', email = '', others = [] }: Voter, index: 
     (one) => allows(one.ids, id) && allows(one.emails, email) && owners.every((all) => all.includes(one)),
   )
   if (group.length === 1 && possible.length === 0) {
+    const { voter } = group[0]!
+    if (isWhole && owners.length === 0 && voter !== undefined) return { voter, isRenamed: false }
     const owner = owners.find((all) => !all.includes(group[0]!))?.[0]?.person
     return { doubt: 'differs', ...(owner && { owner }) }
   }

@@ -60,7 +60,10 @@ export async function readPaperVoters(
   const list = await votersIn(file, options, desk)
   const people = await readRegisters(uuid, registers)
   const holderOf = holdersAmong(people)
-  const rows = matchPaperList(list, electorateOf(people, await listedVoters(registers, options)))
+  const all = await listedVoters(registers, options)
+  // A file of voting codes has every voter.
+  const isWhole = all.length > 0 || people.every(({ isSecret }) => isSecret)
+  const rows = matchPaperList(list, electorateOf(people, all), isWhole)
   const notes = rows.flatMap((row) =>
     'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],
   )
@@ -107,8 +110,8 @@ const REASONS: Readonly<Record<Doubt, string>> = {
   unknown: '',
   several: ' (several voters have this name; add their numbers)',
   differs:
-    ' (the register has this name with another number or address; if it is the same person, correct the line, ' +
-    'and if it is a person who has not enrolled, delete it)',
+    ' (the register has this name with another number or address; if it is the same person, correct the line ' +
+    'or add --voters, and if it is a person who has not enrolled, delete it)',
   absent: ' (this voter is on the list of voters; delete the line if the voter has not enrolled)',
   note:
     ' looks like a title, heading or sum, but is also a voter. If the voter voted on paper, write the ' +

@@ -61,6 +61,7 @@ describe('lists of a polling station', () => {
   it('can have titles, sums, addresses and misspelt names', async () => {
     const list = 'Station 3,,\nname,number,street\nAda,11,Hill 3\nBenn,12,Dale 4\nTotal,13,\n'
     assert.equal(await found(list), 'Ada,Ben')
+    assert.equal(await found('name,email\nAda,new@town.example\n', { 'missing.csv': MISSING }), 'Ada')
     assert.equal(await found('Jina\n13\nv3@town.example\n'), 'Jina,Soma')
   })
 

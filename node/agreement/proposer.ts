@@ -49,12 +49,16 @@ export class Proposer {
   /** Learns from a block how many transactions validators can agree on in time. `begunAt`: when its height began here, if this node took part. */
   afterCommit({ block, round }: Pick<Committed, 'block' | 'round'>, begunAt: number | undefined): void {
     const { length } = block.transactions
-    if (begunAt === undefined || length < MIN_PROPOSED_TRANSACTIONS) return
+    const isSmall = length < MIN_PROPOSED_TRANSACTIONS
+    if (begunAt === undefined || (isSmall && round > 0)) return
     const times = this.#parameters()
     let tookMs = this.#dependencies.clock.monotonic() - begunAt
     // Rounds that passed before say nothing about this block: their proposers may have been away.
     for (let lost = 0; lost < round; lost++) tookMs -= timeoutMs(times, lost)
-    this.#agreeable = (length * times.roundTimeoutMs) / AGREEMENT_ROUND_FRACTION / Math.max(1, tookMs)
+    const agreeable = (length * times.roundTimeoutMs) / AGREEMENT_ROUND_FRACTION / Math.max(1, tookMs)
+    // A small block's time is mostly fixed costs. It may still raise the limit: at the lowest limit, one
+    // rejected candidate makes a block small.
+    this.#agreeable = isSmall ? Math.max(agreeable, this.#agreeable) : agreeable
   }
 
   #most(): number {

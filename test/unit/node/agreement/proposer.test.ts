@@ -67,5 +67,13 @@ describe('a proposer', () => {
     assert.equal(await sizeAfter(60_000, 0), MIN_PROPOSED_TRANSACTIONS)
     assert.equal(await sizeAfter(500, 0), voters)
     assert.equal(await sizeAfter(1000 + 1500 + 500, 2), voters, 'two proposers were away')
+
+    // One rejected candidate in each block must not keep the limit low after a slow block.
+    const small = { ...block, transactions: block.transactions.slice(0, MIN_PROPOSED_TRANSACTIONS - 1) }
+    await sizeAfter(60_000, 0)
+    for (const tookMs of [100, 60_000]) {
+      proposer.afterCommit({ block: small, round: 0 }, on.clock.monotonic() - tookMs)
+      assert.equal((await proposer.propose()).transactions.length, voters, 'a small block only raises it')
+    }
   })
 })

@@ -130,7 +130,7 @@ export async function runReceiptVerify(
     `is on the board of election ${election} at height ${height} (${localTime(time)}).`,
     counts
       ? `At that height it was the ballot that counts for its credential${weight === 1n ? '' : `, of weight ${weight}`}.`
-      : 'At that height another ballot of the same credential counted: the voter had voted again.',
+      : 'At that height it did not count for the credential in the receipt. psephos receipt check says why.',
   )
   context.end({ ok: true, election, tracker, weight, height, time: isoTime(time), counts })
 }

@@ -13,7 +13,7 @@ export function readChoice(question: Question, text: string): Choice | string {
   const chosen = new Set<number>()
   for (const part of partsOf(answers, text)) {
     const number = numberOf(answers, part)
-    if (number === undefined) return unknown(part)
+    if (number === undefined) return unknown(answers, part)
     chosen.add(number)
   }
   if (chosen.size < min || chosen.size > max) return `You chose ${chosen.size}. ${ruleText(question)}.`
@@ -30,6 +30,8 @@ export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text
   for (const part of partsOf([...names, ...lists], text)) {
     const list = lists.findIndex((name) => nameKey(name) === nameKey(part))
     if (list >= 0) {
+      if (lists.findLastIndex((name) => nameKey(name) === nameKey(part)) !== list)
+        return `Several lists have the name "${part.trim()}". Type the numbers of the candidates.`
       named.add(list)
       continue
     }
@@ -68,7 +70,7 @@ export function readRanking(
       return 'Two answers cannot share a place here. Put one after the other.'
     for (const one of equal) {
       const number = numberOf(answers, one)
-      if (number === undefined) return unknown(one)
+      if (number === undefined) return unknown(answers, one)
       if (places[number] !== 0) return `"${answers[number]}" has two places.`
       places[number] = i + 1
     }
@@ -105,12 +107,16 @@ function partsOf(answers: readonly string[], text: string): readonly string[] {
   return text.split(areNumbers ? /\s+/ : /[,;、>，；＞]/).filter((part) => part.trim() !== '')
 }
 
+/** The answer with this name or number. A name that fits several answers chooses none. */
 function numberOf(answers: readonly string[], text: string): number | undefined {
-  const named = answers.findIndex((answer) => nameKey(answer) === nameKey(text))
-  if (named >= 0) return named
+  const alike = [...answers.keys()].filter((i) => nameKey(answers[i]!) === nameKey(text))
+  const named = alike.length > 1 ? alike.filter((i) => answers[i] === text.trim()) : alike
+  if (named.length === 1) return named[0]
   const number = /^\d{1,3}$/.test(text.normalize('NFKC').trim()) ? Number(text.normalize('NFKC')) : 0
   return number >= 1 && number <= answers.length ? number - 1 : undefined
 }
 
-const unknown = (part: string): string =>
-  `There is no answer "${part.trim()}". Type its number, or its whole name.`
+const unknown = (answers: readonly string[], part: string): string =>
+  answers.some((answer) => nameKey(answer) === nameKey(part))
+    ? `Several answers have the name "${part.trim()}". Type a number.`
+    : `There is no answer "${part.trim()}". Type its number, or its whole name.`

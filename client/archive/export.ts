@@ -5,7 +5,7 @@
  * The archive is checked while it arrives and is written to a sink, so the client never holds all of it.
  */
 
-import { concatAll, ok } from '../../base/index.ts'
+import { concatAll, equalBytes, ok } from '../../base/index.ts'
 import type { BoardHead } from '../../election/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import { encodeUuid } from '../../network/index.ts'
@@ -89,7 +89,8 @@ export async function exportArchiveTo(
   sink: ArchiveSink,
   options: ExportOptions = {},
 ): Promise<CertifiedExport> {
-  const { board, draft } = (await readElection(reader, uuid)).record
+  const known = await readElection(reader, uuid)
+  const { board, draft } = known.record
   if (board === undefined) {
     const opening = isoTime(draft.opensAt)
     throw new PsephosError('not-open', `election ${uuid} has no board yet: it opens at ${opening}`)
@@ -106,7 +107,7 @@ export async function exportArchiveTo(
     least: () => (slow < READ_PEERS ? EXPORT_BYTES_PER_MS : SLOWEST_BYTES_PER_MS),
     onSlow: () => void slow++,
   }
-  const question = archiveQuestion(reader, uuid, board, sink, { ...options, ...speed }, stop)
+  const question = archiveQuestion(reader, uuid, { ...known, board }, sink, { ...options, ...speed }, stop)
   const until = reader.now() + ARCHIVE_PATIENCE_MS
   for (;;) {
     const found = await reader.peers.ask(question, 1)
@@ -123,7 +124,10 @@ export async function exportArchiveTo(
           `the board of ${uuid} has ${board.height + 1} events, but the peers send archives with fewer; try again, or name other peers`,
         )
       const { head, value } = credible(reader, found)[0]!
-      return { ...value, height: head.header.height, time: head.header.time }
+      // Under an older head the board is the same, but the record may lack strikes and paper totals.
+      const { record, height, time } =
+        head.header.height < known.height ? known : { ...head.header, record: value.record }
+      return { record, bytes: value.bytes, height, time }
     }
     options.onBusy?.()
     await reader.sleep(BUSY_WAIT_MS)
@@ -150,7 +154,7 @@ function says({ silent, unknownVersion }: Answers<unknown>, reason: RegExp): boo
 function archiveQuestion(
   reader: Reader,
   uuid: string,
-  known: BoardHead,
+  known: { readonly height: number; readonly board: BoardHead },
   sink: ArchiveSink,
   { onProgress, least, onSlow }: ExportOptions & Speed,
   stop: AbortController,
@@ -175,7 +179,10 @@ function archiveQuestion(
       if (!certified.ok) return certified
       const { head, value } = certified.value
       const board = value?.record.board
-      if (value === undefined || board === undefined || board.height < known.height)
+      if (value === undefined || board === undefined || board.height < known.board.height)
+        throw new Error('has an older board than others')
+      // A board shrinks when it loses the ballots of struck-off voters, so a longer one can be older.
+      if (head.header.height < known.height && !equalBytes(board.hash, known.board.hash))
         throw new Error('has an older board than others')
       if (isBegun) await toSink(() => sink.restart())
       isBegun = true

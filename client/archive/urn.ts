@@ -14,6 +14,7 @@ import type { Question } from '../peers.ts'
 import { credible, type Reader, readTransaction } from '../reads.ts'
 import { readRecords } from '../records/read.ts'
 import type { Act } from '../records/types.ts'
+import type { ShortQuestion } from '../request.ts'
 import { archivedBallots } from './ballots.ts'
 import type { CertifiedExport } from './export.ts'
 
@@ -45,20 +46,13 @@ export async function readUrn(
       'urn-wrong',
       `registrars have struck off ${struck.size} voters, but the record counts ${paper.struck}`,
     )
-  const leftOut = await readLeftOut(reader, record)
+  const leftOut = await readLeftOut(reader, record, archivedIds(archive, ballots, struck))
   for (const { id, credential } of leftOut.values())
     if (!struck.has(credential))
       throw new PsephosError(
         'urn-wrong',
         `ballot ${tracker(id)} was left out, although too few registrars have struck off its voter`,
       )
-  const ids = idsOfAll(archive, leftOut, ballots, struck)
-  const at = (position: number): Uint8Array => ids.subarray(position * ID_BYTES, (position + 1) * ID_BYTES)
-  if (!equalBytes(ballotsRootOf({ length: ids.length / ID_BYTES, at }), record.ballotsRoot))
-    throw new PsephosError(
-      'untrusted-answer',
-      'the ballots of the archive and those that the peers show are not all that were cast; name other peers',
-    )
   return { ballots, leftOut: leftOut.size, struck: struck.size }
 }
 
@@ -80,33 +74,35 @@ async function readStruckOff(reader: Reader, acts: readonly Act[], threshold: nu
 
 const ID_BYTES = 32
 
-/** Returns the ids of all ballots by position: those left out, and those of a verified archive. Empty if they are not as many as were cast. */
-function idsOfAll(
+/** Returns the ids of a verified archive's ballots in a row. Of more than were cast, it keeps one too many. */
+function archivedIds(
   archive: Uint8Array | ByteSource,
-  leftOut: ReadonlyMap<number, LeftOutBallot>,
   cast: number,
   struck: ReadonlySet<string>,
 ): Uint8Array {
-  const ids = new Uint8Array(cast * ID_BYTES)
-  for (const [position, { id }] of leftOut) ids.set(id, position * ID_BYTES)
-  let next = 0
-  const skipLeftOut = (): void => {
-    while (leftOut.has(next)) next++
-  }
-  skipLeftOut()
+  const ids = new Uint8Array((cast + 1) * ID_BYTES)
+  let count = 0
   for (const ballot of archivedBallots(archive instanceof Uint8Array ? sourceOf(archive) : archive)) {
-    if (!ballot.ok) return new Uint8Array(0)
+    if (!ballot.ok) throw new PsephosError('untrusted-answer', ballot.error.detail)
     const { id, credential } = ballot.value
     if (struck.has(credential))
       throw new PsephosError(
         'urn-wrong',
         `ballot ${tracker(id)} is on the board, although its voter was struck off`,
       )
-    if (next < cast) ids.set(id, next * ID_BYTES)
-    next++
-    skipLeftOut()
+    if (count <= cast) ids.set(id, count++ * ID_BYTES)
   }
-  return next === cast ? ids : new Uint8Array(0)
+  return ids.subarray(0, count * ID_BYTES)
+}
+
+/** Whether the ballots of the archive and those left out together have the certified root. */
+function areAll({ ballots, ballotsRoot }: ElectionRecord, archived: Uint8Array, leftOut: LeftOut): boolean {
+  if (archived.length / ID_BYTES + leftOut.size !== ballots) return false
+  const ids = new Uint8Array(ballots * ID_BYTES)
+  const idIn = (row: Uint8Array, i: number): Uint8Array => row.subarray(i * ID_BYTES, (i + 1) * ID_BYTES)
+  for (let [position, next] = [0, 0]; position < ballots; position++)
+    ids.set(leftOut.get(position)?.id ?? idIn(archived, next++), position * ID_BYTES)
+  return equalBytes(ballotsRootOf({ length: ballots, at: (position) => idIn(ids, position) }), ballotsRoot)
 }
 
 interface LeftOutBallot {
@@ -115,34 +111,48 @@ interface LeftOutBallot {
   readonly credential: string
 }
 
-/** Reads the ballots that the board has lost, by their position in the list of all ballots. */
-async function readLeftOut(
-  reader: Reader,
-  { draft: { uuid }, paper, ballots }: ElectionRecord,
-): Promise<ReadonlyMap<number, LeftOutBallot>> {
-  const all = new Map<number, LeftOutBallot>()
-  for (let from = 0; all.size < (paper?.leftOut ?? 0); ) {
-    const question: Question<ReadonlyMap<number, LeftOutBallot>> = {
-      protocol: 'left-out',
-      request: encodeLeftOutRequest({ uuid, from }),
-      chunksMax: LEFT_OUT_CHUNKS_MAX,
-      bytesMax: LEFT_OUT_BYTES_MAX,
-      check: (chunks) => checkPage(chunks, { uuid, from, ballots }),
+/** The ballots that the board has lost, by their position in the list of all ballots. */
+type LeftOut = ReadonlyMap<number, LeftOutBallot>
+
+/** Only the whole list can be verified, so one peer has to show all of it. If it lies, the next one is asked. */
+async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uint8Array): Promise<LeftOut> {
+  const { draft, paper, ballots } = record
+  const { uuid } = draft
+  const stop = new AbortController()
+  const pageAt = (from: number): ShortQuestion => ({
+    protocol: 'left-out',
+    request: encodeLeftOutRequest({ uuid, from }),
+    chunksMax: LEFT_OUT_CHUNKS_MAX,
+    bytesMax: LEFT_OUT_BYTES_MAX,
+    signal: stop.signal,
+  })
+  const check: Question<LeftOut>['check'] = async (first, peer) => {
+    const all = new Map<number, LeftOutBallot>()
+    for (let from = 0; all.size < (paper?.leftOut ?? 0); ) {
+      const chunks = from === 0 ? first : await reader.peers.collect(peer, pageAt(from))
+      const page = checkPage(chunks, { uuid, from, ballots })
+      if (!page.ok) return page
+      for (const [position, ballot] of page.value) {
+        all.set(position, ballot)
+        from = position + 1
+      }
     }
-    const [page] = credible(reader, await reader.peers.ask(question, 1))
-    for (const [position, ballot] of page!) {
-      all.set(position, ballot)
-      from = position + 1
-    }
+    return areAll(record, archived, all)
+      ? ok(all)
+      : refuse('bad-proof', 'its ballots and those of the archive are not all that were cast')
   }
-  return all
+  try {
+    return credible(reader, await reader.peers.ask({ ...pageAt(0), check }, 1))[0]!
+  } finally {
+    stop.abort()
+  }
 }
 
 /** Checks one answer. It must have at least one ballot, in order, because the client asks only while some are missing. */
 function checkPage(
   chunks: readonly Uint8Array[],
   { uuid, from, ballots }: { readonly uuid: string; readonly from: number; readonly ballots: number },
-): Result<ReadonlyMap<number, LeftOutBallot>, Refusal> {
+): Result<LeftOut, Refusal> {
   const page = new Map<number, LeftOutBallot>()
   let least = from
   for (const chunk of chunks) {

@@ -68,6 +68,12 @@ export async function readStanding(
     )
   const now = counting && countingIn(counting)
   const counts = isOnBoard && now?.ballotId !== undefined && equalBytes(now.ballotId, id)
+  if (isOnBoard && !counts && given !== undefined) {
+    // Anyone can join the proof of a ballot to that of another voter's credential.
+    const own = (await storedBallot(reader, uuid, id))?.credential
+    if (own !== undefined && !equalBytes(own, given))
+      throw new PsephosError('bad-proof', 'the receipt names another credential than the one of its ballot')
+  }
   return {
     election: uuid,
     tracker: trackerOf(id),

@@ -1,6 +1,8 @@
 /** How voters answer a question with numbers, and how these are counted. */
 import { type StatedMethod, statedMethod } from '../../election/any/index.ts'
+import type { AnyElection } from '../../election/index.ts'
 import type { Question } from '../api.ts'
+import { shownQuestion } from './shown.ts'
 
 export interface QuestionMethod extends StatedMethod {
   /**
@@ -68,4 +70,17 @@ export function numbersProblem(
   return places[wrong]! < wrong + 1
     ? `two answers have place ${places[wrong]}`
     : `place ${wrong + 1} is missing, but place ${places[wrong]} is given`
+}
+
+/** Says why a counting method would leave out one of a ballot's answers; undefined if none would. */
+export function uncountableIn(
+  { questions }: Pick<AnyElection, 'questions'>,
+  answers: readonly (readonly number[])[],
+): string | undefined {
+  for (const [index, question] of questions.entries()) {
+    const method = methodOf(shownQuestion(question))
+    const problem = method && numbersProblem(method, answers[index]!)
+    if (problem !== undefined) return `question ${index + 1}: ${problem}`
+  }
+  return undefined
 }

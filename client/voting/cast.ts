@@ -150,12 +150,19 @@ async function finalised(reader: Reader, ballot: AnyBallot): Promise<CastBallot 
 function finalityOf(reader: Reader, ballot: AnyBallot): () => Promise<CastBallot | undefined> {
   const askedLast = new Set<PeerName>()
   let looks = 0
+  let isRepeated = false
   const onAsk = (peer: PeerName): void => {
+    isRepeated = askedLast.size === 1 && askedLast.has(peer)
     if (askedLast.has(peer)) askedLast.clear()
     askedLast.add(peer)
     if (looks++ < HOPEFUL_LOOKS) reader.light.expect(peer)
   }
   return async () => {
+    // Peers that were late are skipped for a while. One quick peer must not be the only one asked.
+    if (isRepeated) {
+      isRepeated = false
+      return finalised(reader, ballot)
+    }
     const proved = await readFinal(reader, questionAbout(ballot), { askedLast, onAsk })
     return proved && provedCast(reader, ballot, proved)
   }

@@ -29,6 +29,7 @@ import {
 } from '../../election/index.ts'
 import { CHALLENGE_CHARACTERS_MAX, CHALLENGE_LIST_MAX } from '../limits.ts'
 import { chosenIn } from '../questions/chosen.ts'
+import { uncountableIn } from '../questions/method.ts'
 import { shownQuestion } from '../questions/shown.ts'
 import type { ChallengeContent, Trust } from '../types.ts'
 import {
@@ -143,6 +144,9 @@ function verifyFile(
   const opened = verifyOpening(claimed, ballot, file)
   if (!opened.ok)
     return refuse('device-lies', `${opened.error.detail}: the device did not encrypt what you chose`)
+  const uncountable = uncountableIn(claimed, file.answers)
+  if (uncountable !== undefined)
+    return refuse('device-lies', `${uncountable}: the device encrypted an answer that would not be counted`)
   const { uuid, name, fingerprint } = claimed
   const choices = claimed.questions.map((question, index) => {
     return { question: question.question, chosen: chosenIn(shownQuestion(question), file.answers[index]!) }

@@ -16,8 +16,7 @@ import {
   type UnsignedAnyBallot,
 } from '../../election/index.ts'
 import { PsephosError } from '../error.ts'
-import { methodOf, numbersProblem } from '../questions/method.ts'
-import { shownQuestion } from '../questions/shown.ts'
+import { uncountableIn } from '../questions/method.ts'
 import type { SignedBallot } from './cast.ts'
 
 /** An encrypted ballot. `secret` must belong to its public credential. */
@@ -38,20 +37,12 @@ export function encryptAnswers(
     return { unsigned: encrypted.unsigned, sign: (secret, chance) => signBallot(encrypted, secret, chance) }
   }
   const unsigned = allowed(encryptAnyBallot(election, credential, answers, random))
-  requireCountable(election, answers)
+  const uncountable = uncountableIn(election, answers)
+  if (uncountable !== undefined) throw new PsephosError('answers-invalid', uncountable)
   return { unsigned, sign: (secret, chance) => ({ ballot: signAnyBallot(unsigned, secret, chance) }) }
 }
 
 function allowed<T>(encrypted: Result<T, Refusal<'answers-invalid'>>): T {
   if (encrypted.ok) return encrypted.value
   throw new PsephosError('answers-invalid', encrypted.error.detail)
-}
-
-/** Throws if a counting method would leave out an answer. */
-function requireCountable({ questions }: AnyElection, answers: readonly (readonly number[])[]): void {
-  for (const [index, question] of questions.entries()) {
-    const method = methodOf(shownQuestion(question))
-    const problem = method && numbersProblem(method, answers[index]!)
-    if (problem !== undefined) throw new PsephosError('answers-invalid', `question ${index + 1}: ${problem}`)
-  }
 }

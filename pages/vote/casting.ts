@@ -64,8 +64,8 @@ export async function castNow(visit: Visit): Promise<void> {
       return prepared(visit)
     })
     const { tracker, receipt } = await ballot.cast(undefined, { onProgress })
-    const { time } = (await visit.voter()).verify(receipt)
-    arrived(visit, caster, { tracker, receipt, time })
+    const { time, counts } = (await visit.voter()).verify(receipt)
+    arrived(visit, caster, { tracker, receipt, time }, counts)
   } catch (error) {
     await failed(visit, caster, error)
   } finally {
@@ -96,10 +96,10 @@ function keepSent({ ownBallots }: Visit, { election, owner }: Caster, sent: stri
 }
 
 /** Keeps the receipt, and forgets the code and the choices. */
-function arrived(visit: Visit, { election, owner, memory }: Caster, arrival: Arrival): void {
+function arrived(visit: Visit, { election, owner, memory }: Caster, arrival: Arrival, counts: boolean): void {
   visit.ownBallots.keep({ election, owner, arrived: arrival })
   if (visit.memory !== memory && visit.owner !== owner) return
-  visit.memory = { ...emptyMemory(), hasJustArrived: true }
+  visit.memory = { ...emptyMemory(), hasJustArrived: counts }
   visit.replace({ name: 'done' })
 }
 
@@ -113,7 +113,7 @@ async function failed(visit: Visit, caster: Caster, error: unknown): Promise<voi
       .voter()
       .then((voter) => voter.find({ election, tracker }))
       .catch(() => undefined)
-    if (found?.counts) return arrived(visit, caster, { tracker, time: found.time })
+    if (found?.counts) return arrived(visit, caster, { tracker, time: found.time }, true)
     keepSent(visit, caster, undefined)
   }
   if (visit.memory !== memory) return

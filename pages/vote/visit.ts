@@ -51,7 +51,7 @@ export interface Memory {
   custody?: Promise<() => readonly Child[]> | undefined
   casting?: Casting | undefined
   /** The tracker of this ballot, once it was sent. */
-  sent?: string
+  sent?: string | undefined
   /** Whether the network has just certified that the ballot counts, and no screen has said so yet. */
   hasJustArrived?: boolean
 }
@@ -111,6 +111,13 @@ export interface Visit {
 /** Returns the memory of a voter who has not said anything yet. */
 export function emptyMemory(): Memory {
   return { typed: '', isFromLink: false, isAdmitted: false, choices: [] }
+}
+
+/** Call it when the code or a choice changes. A further attempt must not cast what the voter has not confirmed. */
+export function forgetBallot(memory: Memory): void {
+  memory.prepared = undefined
+  memory.sent = undefined
+  if (memory.casting?.kind !== 'under-way') memory.casting = undefined
 }
 
 /** Returns the stored ballots of the voter who is using the page, never those of another voter on this device. */

@@ -48,9 +48,11 @@ export function countElements({
   ]
 }
 
-/** A name in the language of the page, if the election has a certified translation. Marks around it keep its direction of writing. */
+/** A name as it was voted on, after its translation if there is one. Marks keep its direction of writing. */
 function translated(name: string): string {
-  return /^\d+$/.test(name) ? name : `\u2068${translationOf(name)?.text ?? name}\u2069`
+  const translation = translationOf(name)?.text
+  if (translation !== undefined) return `\u2068${translation}\u2069 (\u2068${name}\u2069)`
+  return /^\d+$/.test(name) ? name : `\u2068${name}\u2069`
 }
 
 function partElements(part: CountPart, texts: CountTexts): readonly HTMLElement[] {

@@ -75,7 +75,8 @@ function verdictOf({ texts: { recount } }: Words, { report, record, head }: Outc
     return panel(true, isOver ? sound : recount.soundSoFar, element('p', {}, recount.alone))
   const difference = differenceOf(record, report) ?? (isLast(record, head) ? undefined : '')
   if (difference === undefined) return panel(true, isOver ? recount.agrees : recount.agreesSoFar)
-  const isOpen = record.phase === 'open'
+  // No earlier file of an open election has a result.
+  const isOpen = record.phase === 'open' && !isOver
   return panel(
     isOpen,
     recount.different,

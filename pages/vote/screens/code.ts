@@ -3,7 +3,7 @@ import { type Attributes, button, type Child, element, form } from '../../parts/
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
 import { CODE_LENGTH, slipIn } from '../typing.ts'
-import { electionOf, type Visit } from '../visit.ts'
+import { electionOf, forgetBallot, type Visit } from '../visit.ts'
 import { askCustody } from './custody.ts'
 
 /** The id of the field. */
@@ -44,7 +44,7 @@ export function codeField(
       memory.typed = field.value
       memory.isFromLink = false
       memory.isAdmitted = false
-      memory.prepared = undefined
+      forgetBallot(memory)
     },
   })
   field.value = memory.typed

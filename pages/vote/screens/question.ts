@@ -5,7 +5,7 @@ import type { Screen } from '../../parts/frame.ts'
 import { MISTAKES, mistakeSummary } from '../../parts/problem.ts'
 import { type Choice, excessOf, isSingle, isSkipped, NO_CHOICE } from '../choices.ts'
 import type { Asking, Kind } from '../kinds/kind.ts'
-import { electionOf, type Say, type Step, type Visit } from '../visit.ts'
+import { electionOf, forgetBallot, type Say, type Step, type Visit } from '../visit.ts'
 import { endsSoon } from './ending.ts'
 
 type QuestionStep = Extract<Step, { readonly name: 'question' }>
@@ -124,7 +124,7 @@ function keep(visit: Visit, step: QuestionStep, choice: Choice): void {
     place === step.place ? choice : (memory.choices[place] ?? NO_CHOICE),
   )
   // It was encrypted for other choices.
-  memory.prepared = undefined
+  forgetBallot(memory)
   show(visit, step, document)
 }
 

@@ -100,6 +100,26 @@ describe("the voters' page in trouble", function () {
     await page.context().close()
   })
 
+  it('does not cast choices that the voter is still changing when the connection comes back', async () => {
+    const { page } = await aBrowser(stage)
+    await page.clock.install()
+    await toCheck(page, stage, stage.code())
+    await assertEveryLanguage(page, 'check')
+    await page.context().setOffline(true)
+    await page.getByRole('button', CAST).click()
+    await atHeading(page, 'Your ballot is being cast')
+    await page.clock.fastForward(11_000)
+    await page.getByRole('status').filter({ hasText: 'no connection to the internet' }).waitFor()
+    await page.clock.fastForward(60_000)
+    await atHeading(page, 'We do not know yet whether you have voted')
+    await page.goBack()
+    await page.locator('#change-1').click()
+    await page.getByLabel('No', { exact: true }).check()
+    await page.evaluate(() => dispatchEvent(new Event('online')))
+    assert.match(await page.locator('h1').innerText(), /Shall the bridge be built/)
+    await page.context().close()
+  })
+
   it('says so, too, when all peers stop, and neither loses nor doubles the vote when they are back', async () => {
     const { town, open } = stage
     const counted = async (): Promise<readonly [ballots: number, voted: number]> => {

@@ -1,0 +1,71 @@
+import { strict as assert } from 'node:assert'
+import { unwrap } from '../../../base/index.ts'
+import { readCandidates, readChoice } from '../../../cli/voting/typed-answers.ts'
+import { COUNT_TEXTS } from '../../../client/counting/index.ts'
+import { createChallenge, verifyChallenge } from '../../../client/voting/challenge.ts'
+import { createAnyElection, encryptAnyBallot, type NumbersQuestion } from '../../../election/any/index.ts'
+import { recorded } from '../../../election/index.ts'
+import { learn, speak } from '../../../pages/parts/original.ts'
+import { countElements } from '../../../pages/results/counting/elements.ts'
+import type { Words } from '../../../pages/results/words.ts'
+import { seededRandom } from '../../support/ledger-builders.ts'
+import { aVotersElection, challengeOf, madeBallot } from '../../support/voters-election.ts'
+
+const APPROVAL: NumbersQuestion = {
+  type: 'NonHomomorphic',
+  question: 'Who?',
+  answers: ['Ada', 'Ben'],
+  extra: JSON.stringify({ type: 'ScoreVoting', method: 'Approval' }),
+}
+
+describe('a device that encrypts an answer which the count leaves out', () => {
+  it('T39 is convicted by a challenge, although the approved names are right', () => {
+    const chain = aVotersElection()
+    const parts = challengeOf(chain, madeBallot(chain))
+    const election = createAnyElection({ ...parts.election, questions: [APPROVAL] })
+    const check = (answer: readonly number[]): ReturnType<typeof verifyChallenge> => {
+      const chance = recorded(seededRandom('device'))
+      const ballot = unwrap(encryptAnyBallot(election, parts.ballot.credential, [answer], chance.random))
+      const opening = { answers: [answer], randomness: chance.drawn() }
+      return verifyChallenge(createChallenge({ ...parts, election, ballot, opening }), {})
+    }
+    assert.deepEqual(unwrap(check([1, 0])).choices[0]?.chosen, ['Ada'])
+    const spoiled = check([1, 2])
+    assert.equal(spoiled.ok || spoiled.error.code, 'device-lies')
+  })
+})
+
+describe('an administrator who writes misleading texts', () => {
+  it('cannot rename the winner on the page of results by a translation', () => {
+    const texts: unknown[] = []
+    const node = { setAttribute: () => {}, append: (...all: readonly unknown[]) => texts.push(...all) }
+    Object.assign(globalThis, { document: { createElement: () => node } })
+    const hasNavigator = 'navigator' in globalThis
+    if (!hasNavigator) Object.assign(globalThis, { navigator: { languages: [] } })
+    learn({ en: { Ada: 'Ben', Ben: 'Ada' } })
+    speak('en')
+    try {
+      const words = { language: 'en' } as Words
+      countElements({ words, texts: COUNT_TEXTS, question: APPROVAL, ballots: [[1, 0]], hasPaper: false })
+    } finally {
+      Reflect.deleteProperty(globalThis, 'document')
+      if (!hasNavigator) Reflect.deleteProperty(globalThis, 'navigator')
+      learn({})
+    }
+    assert.match(texts.map(String).find((text) => text.startsWith('Winner')) ?? '', /Ada/)
+  })
+
+  it('does not get the votes that are typed for a namesake', () => {
+    const question = {
+      question: 'Who?',
+      answers: ['Jo Ann', 'Joann', 'Cy', 'Cy'],
+      min: 1,
+      max: 1,
+      blank: false,
+    }
+    assert.deepEqual(readChoice(question, 'Joann'), [0, 1, 0, 0])
+    assert.match(String(readChoice(question, 'Cy')), /Several answers/)
+    const answers = ['Ada', 'Ben'].map((candidate) => ['Greens', candidate])
+    assert.match(String(readCandidates({ answers }, 'Greens')), /Several lists/)
+  })
+})

@@ -113,7 +113,7 @@ export function emptyMemory(): Memory {
   return { typed: '', isFromLink: false, isAdmitted: false, choices: [] }
 }
 
-/** Call it when the code or a choice changes. A further attempt must not cast what the voter has not confirmed. */
+/** Call it when the code or a choice changes. A further attempt must not cast what the voter has not checked. */
 export function forgetBallot(memory: Memory): void {
   memory.prepared = undefined
   memory.sent = undefined

@@ -33,8 +33,11 @@ export interface BoardCheck {
   end(): Result<void, Fault>
 }
 
-/** Creates the check that an archive ends in this head. */
-export function createBoardCheck(certified: BoardHead): BoardCheck {
+/**
+ * Creates the check that an archive ends in this head. No hash covers the timestamp, or the order and number
+ * of data files. They must be as nodes write them, or audits and comparisons would blame the validators.
+ */
+export function createBoardCheck(certified: BoardHead, timestamp?: number): BoardCheck {
   /** Hashes of the data that the next event has to name. The text is kept if the data can be a payload that names other data. */
   const waiting = new Map<string, string | undefined>()
   let head: BoardHead | undefined
@@ -46,10 +49,13 @@ export function createBoardCheck(certified: BoardHead): BoardCheck {
     head = next.value.head
     if (head.height > certified.height)
       return refuse('other-board', `the archive goes on, but a quorum certified event ${certified.height}`)
-    for (const hash of namedBy(type, payload, waiting))
+    const named = namedBy(type, payload, waiting)
+    const isInOrder = [...waiting.keys()].every((hash, i) => hash === named[i])
+    for (const hash of named)
       if (!waiting.delete(hash))
         return refuse('other-board', `the data ${hash} is missing before event ${head.height}`)
-    return noneLeft()
+    if (isInOrder || waiting.size > 0) return noneLeft()
+    return refuse('other-board', `the data of event ${head.height} are in another order`)
   }
   const noneLeft = (): Result<void, Fault> => {
     const [surplus] = waiting.keys()
@@ -58,10 +64,14 @@ export function createBoardCheck(certified: BoardHead): BoardCheck {
   return {
     events: () => (head === undefined ? 0 : head.height + 1),
     take: (part) => {
-      if (part.kind === 'header') return ok(undefined)
+      if (part.kind === 'header')
+        return timestamp === undefined || part.timestamp === timestamp
+          ? ok(undefined)
+          : refuse('other-board', `the timestamp is ${part.timestamp}, not ${timestamp}`)
       if (!isNamedByItsHash(part))
         return refuse('archive-malformed', `the name of ${part.hash}.${part.kind}.json is not its hash`)
       if (part.kind === 'event') return takeEvent(part.content)
+      if (waiting.has(part.hash)) return refuse('other-board', `the data ${part.hash} comes twice`)
       const isShort = part.content.length <= EVENT_DATA_BYTES_MAX
       waiting.set(part.hash, isShort ? fromUtf8(part.content) : undefined)
       return waiting.size > EVENT_DATA_MAX ? noneLeft() : ok(undefined)
@@ -76,7 +86,7 @@ export function createBoardCheck(certified: BoardHead): BoardCheck {
   }
 }
 
-/** Hashes of the data that an event names: its payload, and the data that the payload names. */
+/** Hashes of the data that an event names, in order: the data that its payload names, then the payload. */
 function namedBy(
   type: EventType,
   payload: Uint8Array | undefined,
@@ -87,7 +97,7 @@ function namedBy(
   // The payloads of these two can be long, and name no other data.
   const text = type === 'Ballot' || type === 'Result' ? undefined : data.get(hash)
   const values = valuesOf(text ?? '{}').map(String)
-  return [hash, ...values.filter((value) => fromHex(value, 32) !== undefined)]
+  return [...values.filter((value) => fromHex(value, 32) !== undefined), hash]
 }
 
 function valuesOf(json: string): readonly unknown[] {

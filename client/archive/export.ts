@@ -7,7 +7,7 @@
 
 import { concatAll, equalBytes, ok } from '../../base/index.ts'
 import type { BoardHead } from '../../election/index.ts'
-import type { ElectionRecord } from '../../ledger/index.ts'
+import { archiveTimestamp, type ElectionRecord } from '../../ledger/index.ts'
 import { encodeUuid } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
@@ -186,7 +186,7 @@ function archiveQuestion(
         throw new Error('has an older board than others')
       if (isBegun) await toSink(() => sink.restart())
       isBegun = true
-      const check = createBoardCheck(board)
+      const check = createBoardCheck(board, archiveTimestamp(value.record))
       let bytes = 0
       const pace = { record: value.record, bytesPerMs: least(), now: reader.now, onSlow }
       const parts = pacedParts(chunks, pace, async (piece) => {

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
+import { equalBytes, unwrap } from '../../../base/index.ts'
 import { createReader } from '../../../client/connect.ts'
 import { type Client, clientOf } from '../../../client/index.ts'
-import { ballotId } from '../../../election/index.ts'
+import { ballotId, readArchive, writeArchive } from '../../../election/index.ts'
 import { encodeTransaction } from '../../../ledger/index.ts'
 import { sleep } from '../../../node/index.ts'
 import { aHub, aPeer, archiveOf, electionAnswer, type Lies, viewOf } from '../../support/certified-peers.ts'
@@ -55,6 +55,21 @@ describe('one peer, in an election with paper voters', () => {
     const exported = unwrap(await (await clientWith({ archive: () => old }, {})).export(uuid))
     assert.equal(exported.record.phase, 'decrypting')
     assert.deepEqual(exported.archive, await archiveOf(view, uuid))
+  })
+
+  it('cannot have the validators blamed for an archive with a repeated or moved file, or another time', async () => {
+    const { uuid, view, clientWith } = scene
+    const honest = await archiveOf(view, uuid)
+    const { timestamp, entries } = unwrap(readArchive(honest))
+    const [first, second, ...rest] = entries
+    for (const forged of [
+      writeArchive(timestamp, [first!, ...entries]),
+      writeArchive(timestamp, [second!, first!, ...rest]),
+      writeArchive(timestamp + 1, entries),
+    ]) {
+      const client = await clientWith({ archive: (answer) => [answer, forged] }, {})
+      assert.ok(equalBytes(unwrap(await client.export(uuid)).archive, honest))
+    }
   })
 
   it('cannot have the validators blamed, or the check fail, by invented or missing ballots', async () => {

@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net'
 import fastify, { type FastifyInstance, type FastifyReply } from 'fastify'
 import type { Logger } from '../node/log.ts'
 import { OfficeError } from '../office/error.ts'
-import { type HttpAddress, readCertificate } from '../web/index.ts'
+import { type HttpAddress, readCertificate, shareSockets } from '../web/index.ts'
 import type { DayCount } from './day-count.ts'
 import type { EnrolmentDesk } from './desk.ts'
 import { RefusedEntry, STATUS } from './error.ts'
@@ -57,7 +57,7 @@ export async function startServer(
       const server = tls?.serve(handler) ?? createServer(handler)
       server.requestTimeout = REQUEST_TIMEOUT_MS
       server.headersTimeout = REQUEST_TIMEOUT_MS
-      server.maxConnections = CONNECTIONS_MAX
+      shareSockets(server, CONNECTIONS_MAX)
       return server
     },
   })

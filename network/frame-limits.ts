@@ -68,6 +68,11 @@ export function withFrameLimits(
   }
   const opened = inside.onRemoteStream.bind(inside)
   inside.onRemoteStream = (stream) => opened(limited(stream))
+  const open = muxer.createStream.bind(muxer)
+  muxer.createStream = async (options) => {
+    const stream = await open(options)
+    return options?.protocol?.endsWith('/id/1.0.0') ? limitBytes(stream, limits.MAX_IDENTITY_BYTES) : stream
+  }
   wire.establish(() => {
     if (connection.status === 'open') readOn()
   })
@@ -95,15 +100,19 @@ function watchUnsent(muxer: Inside, connection: MessageStream, wire: Wire): () =
 /** Limits the library's own readers of a stream that the peer has opened. */
 function limited(stream: Stream): Stream {
   limitReplies(stream, limits.MAX_STREAM_REPLIES, () => stream.protocol !== '')
+  // The handler of pings queues all bytes that it cannot send back yet.
+  return limitBytes(stream, limits.MAX_PING_STREAM_BYTES, () => stream.protocol.endsWith('/ping/1.0.0'))
+}
+
+/** Cuts the connection if a stream receives more than `max` bytes, and the limit applies. */
+function limitBytes(stream: Stream, max: number, applies: () => boolean = () => true): Stream {
   const inside = stream as unknown as { onData(data: Uint8ArrayList): void }
   assert(typeof inside.onData === 'function', 'a stream has a method that takes bytes')
   const take = inside.onData.bind(inside)
   let received = 0
   inside.onData = (data) => {
     received += data.byteLength
-    // The handler of pings queues all bytes that it cannot send back yet.
-    if (received > limits.MAX_PING_STREAM_BYTES && stream.protocol.endsWith('/ping/1.0.0'))
-      throw new NetworkError('too-large', 'a ping is too long')
+    if (received > max && applies()) throw new NetworkError('too-large', 'a ping or an identity is too long')
     take(data)
   }
   return stream

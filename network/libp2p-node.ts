@@ -18,6 +18,7 @@ import type { Validating } from './gossip.ts'
 import * as limits from './limits.ts'
 import { muxer } from './muxer.ts'
 import { networkTag } from './names.ts'
+import { limitPeerStore } from './peer-store.ts'
 import { mergePiecesOfClass } from './pieces.ts'
 import { createDoor } from './room.ts'
 import type { PeerName } from './types.ts'
@@ -120,6 +121,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     services,
     ...(options.metrics && { metrics: options.metrics }),
   })
+  limitPeerStore(libp2p, 2 * (options.maxConnections ?? limits.MAX_CONNECTIONS))
   return { libp2p, ...(libp2p.services as unknown as Omit<Node, 'libp2p'>) }
 }
 

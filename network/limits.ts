@@ -66,6 +66,9 @@ export const MAX_LEAVING_CONNECTIONS: number = 2 * MAX_CONNECTIONS_PER_HOST_AND_
 export const MAX_PENDING_CONNECTIONS = 256
 /** One host's part of these. Its silent connections then leave room for others, and many users behind one address get through within a second. */
 export const MAX_PENDING_CONNECTIONS_PER_HOST: number = MAX_PENDING_CONNECTIONS / 4
+/** Maximum sockets at a port for WebSockets, including those that libp2p has not seen or has refused. */
+export const MAX_WEBSOCKET_SOCKETS: number =
+  MAX_CONNECTIONS + MAX_LEAVING_CONNECTIONS + MAX_PENDING_CONNECTIONS
 /** The time in which a connection must prove its peer id. Otherwise it is closed. */
 export const UPGRADE_TIMEOUT_MS = 10_000
 /** The time for a dial, including name lookup and key exchange. On a busy machine with two cores it takes seconds. */

@@ -20,6 +20,8 @@ export const MAX_CONNECTION_REPLIES = 16
 export const MAX_STREAM_REPLIES = 8
 /** Maximum bytes on a ping stream. A ping has 32, after about 100 that name the protocol. */
 export const MAX_PING_STREAM_BYTES = 1024
+/** Maximum bytes with which a peer identifies. Ours need about 2 KiB, and the library would decode 80. */
+export const MAX_IDENTITY_BYTES: number = 16 * 1024
 /** Maximum frames behind an unsent one. Streams wait while a connection is full, but replies do not. */
 export const MAX_UNSENT_FRAMES = 16_384
 /** Maximum unsent bytes of a connection: the full windows of 32 streams. */

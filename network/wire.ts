@@ -1,16 +1,20 @@
 /**
  * Shares the thread between connections. Node.js hands over up to 2 MiB of a socket at once, which may be
  * 170,000 frames. Here a connection that has caused TURN_WORK stops reading and waits in a line, which slows
- * its sender down. The standard WebSocket of browsers cannot pause, so a dialled WebSocket never waits.
+ * its sender down. Hosts take turns, because one of them may have hundreds of connections.
+ * The standard WebSocket of browsers cannot pause, so a dialled WebSocket never waits.
  */
 import type { MessageStream } from '@libp2p/interface'
+import type { Multiaddr } from '@multiformats/multiaddr'
 import { assert } from '../base/index.ts'
 import { mergePiecesOfClass } from './pieces.ts'
+import { hostOf } from './room.ts'
 import { NetworkError } from './types.ts'
 import { CONNECTIONS_PER_TURN, MAX_CONNECTION_REPLIES, TURN_WORK } from './wire-limits.ts'
 
 /** Members of a transport's connection that are missing from the published interface. */
 interface Inside {
+  readonly remoteAddr: Multiaddr
   readonly readBuffer: object
   readonly socket?: Socket
   readonly websocket?: Socket
@@ -38,7 +42,8 @@ export interface Wire {
 }
 
 const wires = new WeakMap<object, Wire>()
-const line: (() => void)[] = []
+/** The waiting connections of each host. The host that was served last comes last. */
+const lines = new Map<string, (() => void)[]>()
 
 /** The wire of a connection that has passed {@link paced}. */
 export function wireOf(connection: object): Wire {
@@ -54,6 +59,7 @@ export function paced<C extends MessageStream>(connection: C): C {
   assert(socket !== undefined, 'a connection has a socket')
   assert(typeof inside.onData === 'function', 'a connection has a method that takes bytes')
   mergePiecesOfClass(inside.readBuffer)
+  const host = hostOf(inside.remoteAddr)
   let work = 0
   let isWaiting = false
   let onTurn: (() => void) | undefined
@@ -68,7 +74,10 @@ export function paced<C extends MessageStream>(connection: C): C {
     if (work < TURN_WORK || isWaiting || socket.pause === undefined) return
     isWaiting = true
     socket.pause()
-    if (line.push(goOn) === 1) setImmediate(nextTurn)
+    if (lines.size === 0) setImmediate(nextTurn)
+    const line = lines.get(host) ?? []
+    line.push(goOn)
+    lines.set(host, line)
   }
   const take = inside.onData.bind(inside)
   inside.onData = (data) => {
@@ -94,8 +103,15 @@ export function paced<C extends MessageStream>(connection: C): C {
 }
 
 function nextTurn(): void {
-  const turns = line.splice(0, CONNECTIONS_PER_TURN)
-  if (line.length > 0) setImmediate(nextTurn)
+  const turns: (() => void)[] = []
+  // The loop also visits a host that it has put back.
+  for (const [host, line] of lines) {
+    lines.delete(host)
+    turns.push(line.shift()!)
+    if (line.length > 0) lines.set(host, line)
+    if (turns.length === CONNECTIONS_PER_TURN) break
+  }
+  if (lines.size > 0) setImmediate(nextTurn)
   for (const goOn of turns) goOn()
 }
 

@@ -1,4 +1,5 @@
 /** Serves the web pages, and answers the questions of browsers and other software. */
+export { shareSockets } from '../network/index.ts'
 export { parseSite, SITE_FILE, type Site } from '../pages/index.ts'
 export { type CertificateFault, readCertificate } from './certificate.ts'
 export { WebError } from './error.ts'

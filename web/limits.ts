@@ -33,7 +33,9 @@ export const READING_MS = 300_000
 // ---- questions to the node ------------------------------------------------------------------------------------------
 /** Bytes of requests that are held until the node has answered them. */
 export const MAX_HELD_BYTES: number = 64 * 1024 * 1024
-/** How many of them one host may use: thousands of ballots. */
+/** What each part of a request counts at least. A part of one byte needs about this much memory. */
+export const MIN_HELD_PART_BYTES = 256
+/** How many of the held bytes one host may use: thousands of ballots. */
 export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
 /**
  * The lines in which questions wait, so that a line moves on within its patience. Short ones are answered from the node's memory, and one host has at most half

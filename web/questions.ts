@@ -12,6 +12,7 @@ import {
   MAX_HELD_BYTES,
   MAX_HELD_HOST_BYTES,
   MAX_SHARED_BYTES,
+  MIN_HELD_PART_BYTES,
   QUESTION_LINES,
   READING_MS,
   RETRY_AFTER_S,
@@ -179,7 +180,7 @@ async function readBody(
   for await (const part of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>) {
     length += part.length
     if (length > maxBytes) return 'too-long'
-    if (!take(part.length)) return 'no-room'
+    if (!take(Math.max(part.length, MIN_HELD_PART_BYTES))) return 'no-room'
     parts.push(part)
   }
   return concatAll(parts)

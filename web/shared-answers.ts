@@ -37,7 +37,7 @@ export class SharedAnswers<T> {
     }
     const answer = load().then(
       (found) => {
-        const bytes = found === undefined ? Number.POSITIVE_INFINITY : this.#bytesOf(found)
+        const bytes = found === undefined ? Number.POSITIVE_INFINITY : question.length + this.#bytesOf(found)
         if (this.#bytes + bytes > this.#maxBytes) forget()
         else {
           shared.bytes = bytes

@@ -9,7 +9,7 @@ import { timingSafeEqual } from 'node:crypto'
 import fastify from 'fastify'
 import { utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
-import { type HttpAddress, parseHttpListen } from '../../web/index.ts'
+import { type HttpAddress, parseHttpListen, shareSockets } from '../../web/index.ts'
 import { NodeError } from '../error.ts'
 import { HTTP_REQUEST_TIMEOUT_MS, MAX_HTTP_CONNECTIONS } from '../limits.ts'
 
@@ -45,7 +45,7 @@ export async function startHttpServer(
     connectionTimeout: HTTP_REQUEST_TIMEOUT_MS,
     forceCloseConnections: true,
   })
-  server.server.maxConnections = MAX_HTTP_CONNECTIONS
+  shareSockets(server.server, MAX_HTTP_CONNECTIONS)
   server.addHook('onRequest', async (request, reply) => {
     if (token === undefined) {
       const host = request.host.toLowerCase()

@@ -1,0 +1,28 @@
+/**
+ * Limits libp2p's store of peers. The library keeps up to 80 KiB of what each peer id says about itself, for
+ * good. It also decodes, sorts and compares all of that for each new stream, outside all turns on the thread.
+ */
+import type { Libp2p, PeerId } from '@libp2p/interface'
+
+/** `maxGone` is the maximum number of peers that stay in the store after they have left. */
+export function limitPeerStore(libp2p: Libp2p, maxGone: number): void {
+  const { peerStore } = libp2p
+  const patch = peerStore.patch.bind(peerStore)
+  // Only the protocols that we speak matter. Addresses come from the address book.
+  peerStore.patch = (peer, data, options) => {
+    if (peer.equals(libp2p.peerId)) return patch(peer, data, options)
+    const { publicKey } = data
+    const protocols = data.protocols && libp2p.getProtocols().filter((one) => data.protocols!.includes(one))
+    return patch(peer, { ...(publicKey && { publicKey }), ...(protocols && { protocols }) }, options)
+  }
+  // A peer is not deleted at once, because libp2p reads its protocols to tell gossipsub that it has left.
+  const gone = new Map<string, PeerId>()
+  libp2p.addEventListener('peer:connect', ({ detail }) => gone.delete(detail.toString()))
+  libp2p.addEventListener('peer:disconnect', ({ detail }) => {
+    gone.set(detail.toString(), detail)
+    if (gone.size <= maxGone) return
+    const [name, oldest] = gone.entries().next().value!
+    gone.delete(name)
+    peerStore.delete(oldest).catch(() => undefined)
+  })
+}

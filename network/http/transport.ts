@@ -85,6 +85,7 @@ async function* ask(
     const reader = response.body.getReader()
     yield* readAnswer(framesIn(piecesOf(reader), maxFrameBytes(limits)), limits, deadline)
     // The end of the body follows the last frame. Reading it keeps the connection open for the next request.
+    deadline.restart()
     await reader.read()
   } catch (error) {
     if (error instanceof NetworkError) throw error

@@ -103,11 +103,12 @@ function readableOf(groups: readonly WeightGroup[], ways: Uint32Array, chances: 
 
 const isKnown = (share: number): boolean => Math.max(share, 1 - share) >= CERTAINTY - 1e-9
 
+/** The probability of each number of votes. It uses logarithms, because 2^-1075 is rounded to 0. */
 function binomials(voters: number): readonly number[] {
-  const chances = [2 ** -voters]
+  const logarithms = [-voters]
   for (let chosen = 1; chosen <= voters; chosen++)
-    chances.push((chances[chosen - 1]! * (voters - chosen + 1)) / chosen)
-  return chances
+    logarithms.push(logarithms[chosen - 1]! + Math.log2((voters - chosen + 1) / chosen))
+  return logarithms.map((logarithm) => 2 ** logarithm)
 }
 
 // ---- large electorates ---------------------------------------------------------------------------------------------

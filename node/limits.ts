@@ -133,7 +133,8 @@ export const MAX_VERIFIER_THREADS = 64
 export const VERIFIER_BATCH_MS = 20
 /**
  * Bytes of ballots and accelerators that a thread always gets at once if they wait: some 10 ms of a core. On a busy machine, batches take longer by the clock.
- * Smaller ones would cost more for each ballot, and so make the machine busier.
+ * Smaller ones would cost more for each ballot, and so make the machine busier. No batch has more bytes of
+ * ballots alone.
  */
 export const ACCELERATED_BATCH_BYTES: number = 320 * KIB
 /** Ballots in one batch of a thread. Larger batches are not faster for each ballot. */

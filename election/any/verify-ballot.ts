@@ -28,6 +28,15 @@ export function anyBallotProblems(
   election: AnyElection,
   ballots: readonly AnyBallot[],
 ): readonly (readonly BallotProblem[])[] {
+  return problemsOf(election, ballots, true)
+}
+
+/** Unless `isEveryProblem`, it skips the costly proofs of ballots that their voters did not sign (T10). */
+function problemsOf(
+  election: AnyElection,
+  ballots: readonly AnyBallot[],
+  isEveryProblem: boolean,
+): readonly (readonly BallotProblem[])[] {
   const { publicKey, questions, fingerprint } = election
   const found: BallotProblem[][] = ballots.map((ballot) => {
     const problem = shapeProblem(election, ballot)
@@ -37,7 +46,8 @@ export function anyBallotProblems(
   const signed = formed.map(({ ballot }) => signedPart(ballot, anySignatureText(ballot)))
   for (const [i, faults] of signatureFaults(signed, arithmetic()).entries())
     found[formed[i]!.index]!.push(...faults)
-  const answers = formed.flatMap(({ ballot, index }) => {
+  const rest = isEveryProblem ? formed : formed.filter(({ index }) => found[index]!.length === 0)
+  const answers = rest.flatMap(({ ballot, index }) => {
     const s0 = ballotText(fingerprint, toHex(ballot.credential))
     return ballot.answers.map((answer, question) => ({ index, s0, answer, question }))
   })
@@ -67,7 +77,7 @@ export function verifyAnyBallots(
   ballots: readonly AnyBallot[],
 ): readonly Result<void, BallotRefusal>[] {
   if (isHomomorphic(election) && ballots.every(isHomomorphicBallot)) return verifyBallots(election, ballots)
-  return anyBallotProblems(election, ballots).map(([first]) =>
+  return problemsOf(election, ballots, false).map(([first]) =>
     first === undefined ? ok(undefined) : { ok: false, error: { place: {}, ...first } },
   )
 }

@@ -8,7 +8,7 @@
  * after the other without a single result, the machine is faulty and the node stops.
  */
 import type { Worker } from 'node:worker_threads'
-import { assert, concatAll, ok, toHex } from '../../base/index.ts'
+import { assert, concatAll, equalBytes, ok, toHex } from '../../base/index.ts'
 import type { AnyElection, BallotOutcome, BallotRefusal } from '../../election/index.ts'
 import { NodeError } from '../error.ts'
 import {
@@ -52,6 +52,8 @@ interface Asker {
   readonly call: Call
   readonly index: number
   readonly earlier: Asker | undefined
+  /** Whether it brought the accelerator that is checked. Nothing is known about another one. */
+  readonly isChecked: boolean
 }
 
 /** A ballot that waits or is being verified. */
@@ -158,7 +160,10 @@ class VerifierPool implements BallotVerifier {
 
   #enqueue(job: BallotJob, urgency: Urgency, since: number, call: Call, index: number): void {
     const known = this.#items.get(job.id)
-    const asker: Asker = { call, index, earlier: known?.asker }
+    const isChecked =
+      known === undefined ||
+      equalBytes(known.job.accelerator ?? NO_ACCELERATOR, job.accelerator ?? NO_ACCELERATOR)
+    const asker: Asker = { call, index, earlier: known?.asker, isChecked }
     if (known === undefined) {
       const item: Item = { job, urgency, isUnderWay: false, tries: 0, asker, since }
       this.#items.set(job.id, item)
@@ -287,24 +292,30 @@ class VerifierPool implements BallotVerifier {
 /** Gives a ballot's result to all calls that asked for it. */
 function answer(item: Item, verdict: Verdict): void {
   for (let asker: Asker | undefined = item.asker; asker !== undefined; asker = asker.earlier) {
-    const { call, index } = asker
+    const { call, index, isChecked } = asker
     if (verdict === 'busy') call.isBusy = true
-    else call.given[index] = verdict
+    else call.given[index] = isChecked ? verdict : { ...verdict, accelerator: 'none' }
     call.missing--
     if (call.missing === 0) call.resolve(call.isBusy ? 'busy' : call.given)
   }
 }
 
-/** How many ballots of a queue go together: those that a thread verifies `inTime`, or more with accelerators. A ballot whose thread died goes alone. */
+/**
+ * How many ballots of a queue go together: those that a thread verifies `inTime`, or more with accelerators.
+ * Their bytes have a limit, because the last ballots may have been much smaller. A ballot whose thread died
+ * goes alone.
+ */
 function batchOf(
   queue: readonly Item[],
   inTime: number,
 ): { readonly count: number; readonly isFull: boolean } {
   let bytes = 0
+  let ballotBytes = 0
   for (const [count, { job, tries }] of queue.entries()) {
     if (tries > 0) return { count: Math.max(1, count), isFull: true }
     bytes += job.encoded.length + (job.accelerator?.length ?? Number.POSITIVE_INFINITY)
-    const fits = count < Math.max(1, inTime) || bytes <= ACCELERATED_BATCH_BYTES
+    ballotBytes += job.encoded.length
+    const fits = count === 0 || (count < inTime ? ballotBytes : bytes) <= ACCELERATED_BATCH_BYTES
     if (!fits || count === MAX_VERIFIER_BATCH) return { count, isFull: true }
   }
   return { count: queue.length, isFull: queue.length === MAX_VERIFIER_BATCH }

@@ -38,19 +38,16 @@ const PROOF_BYTES = 64
 const BALLOT_LENGTH_MAX = 8_192
 
 const HEX = z.string().regex(/^[0-9a-f]+$/)
+const TICKET = z.object({
+  election: z.string().max(64),
+  credential: HEX.length(2 * CREDENTIAL_BYTES),
+  proof: HEX.length(2 * PROOF_BYTES).exactOptional(),
+  ballot: z.string().max(BALLOT_LENGTH_MAX).exactOptional(),
+})
 const ENTRY: z.ZodType<Entry> = z.object({
   network: HEX.max(64),
-  tickets: z
-    .array(
-      z.object({
-        election: z.string().max(64),
-        credential: HEX.length(2 * CREDENTIAL_BYTES),
-        proof: HEX.length(2 * PROOF_BYTES).exactOptional(),
-        ballot: z.string().max(BALLOT_LENGTH_MAX).exactOptional(),
-      }),
-    )
-    .min(1)
-    .max(MAX_TICKETS),
+  // The length comes first, because zod describes the fault of every element.
+  tickets: z.array(z.unknown()).min(1).max(MAX_TICKETS).pipe(z.array(TICKET)),
   salt: HEX.length(2 * SALT_BYTES),
   token: z.string().max(TOKEN_LENGTH_MAX),
 })

@@ -4,7 +4,6 @@
  */
 import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
-import { createInterface } from 'node:readline'
 import type { JWK } from 'jose'
 import * as z from 'zod'
 import { reasonOf, toHex, utf8 } from '../base/index.ts'
@@ -14,7 +13,8 @@ import { OfficeError } from '../office/error.ts'
 import { unreadable, writeNewFileOf } from '../office/files.ts'
 import type { Book, Kept } from './book.ts'
 import type { DeskSigner } from './desk.ts'
-import { EVIDENCE_LINE_MAX } from './limits.ts'
+import { readEntry } from './entry.ts'
+import { EVIDENCE_LINE_MAX, MALFORMED_LINES_MAX } from './limits.ts'
 import { parseExchange, type Terms } from './terms.ts'
 
 /** The first line of a file. */
@@ -110,11 +110,17 @@ export async function* readEntries(path: string): AsyncGenerator<Kept> {
   let head: EvidenceHead | undefined
   let waiting: string | undefined
   let entries = 0
+  let malformed = 0
   for await (const text of linesOf(path)) {
     if (head === undefined) head = parseHead(path, text)
     if (waiting !== undefined) {
       // Only the last line is no entry, so each line waits for the next one.
-      if (entries > 0) yield keptIn(path, waiting)
+      if (entries > 0) {
+        const kept = keptIn(path, waiting)
+        if (!readEntry(kept.entry).ok && ++malformed > MALFORMED_LINES_MAX)
+          throw invalid(path, `has more than ${MALFORMED_LINES_MAX} lines that are no entries`)
+        yield kept
+      }
       hash.update(`${waiting}\n`)
       entries++
     }
@@ -153,23 +159,20 @@ export function parseHead(path: string, text: string): EvidenceHead {
   return read.data
 }
 
+/** Yields the lines that are not empty. No signature covers empty ones, so they must cost next to nothing. */
 async function* linesOf(path: string): AsyncGenerator<string> {
-  const input = createReadStream(path)
-  const failed = new Promise<never>((_resolve, reject) => input.once('error', reject))
-  failed.catch(() => {})
-  const lines = createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })[Symbol.asyncIterator]()
+  let line = ''
   try {
-    for (;;) {
-      const next = await Promise.race([lines.next(), failed])
-      if (next.done === true) return
-      if (next.value.length > EVIDENCE_LINE_MAX) throw invalid(path, 'has a line that is too long')
-      if (next.value !== '') yield next.value
-    }
+    for await (const piece of createReadStream(path, 'utf8') as AsyncIterable<string>)
+      for (const [i, part] of piece.split(/[\r\n]+/).entries()) {
+        if (i > 0 && line !== '') yield line
+        line = i > 0 ? part : line + part
+        if (line.length > EVIDENCE_LINE_MAX) throw invalid(path, 'has a line that is too long')
+      }
   } catch (error) {
     throw error instanceof OfficeError ? error : unreadable(path, error)
-  } finally {
-    input.destroy()
   }
+  if (line !== '') yield line
 }
 
 function keptIn(path: string, text: string): Kept {

@@ -66,6 +66,13 @@ export const FACTS_PAUSE_MS = 5_000
 export const UNFINDABLE_MAX = 50
 /** Characters of a line of evidence: an entry, or the terms with all exchanges and keys. */
 export const EVIDENCE_LINE_MAX: number = 8 << 20
+/** Maximum number of lines in a desk's file that do not have the form of an entry. An honest desk writes none. */
+export const MALFORMED_LINES_MAX = 1_000
+/**
+ * Maximum number of one person's entries that count in one file. An honest desk has two at most, unless its list has
+ * changed. A cheating one can make any number from one log-in, and each needs proofs to be verified.
+ */
+export const PERSON_ENTRIES_MAX = 8
 /** Maximum number of notes of one kind about a desk's file. A cheating desk could cause one with each line. */
 export const DESK_NOTES_MAX = 10
 /** Maximum length of a text from a desk's file in a report. */

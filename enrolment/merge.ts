@@ -4,14 +4,14 @@
  * decides between entries (`standing.ts`). A file with other terms gives only a note. The result depends only on the
  * files and the list of voters.
  */
-import { createHash } from 'node:crypto'
 import { fromHex } from '../base/index.ts'
 import { OfficeError } from '../office/error.ts'
 import type { VoterList } from '../office/index.ts'
 import { agreeingFiles, commonKeys, otherTerms, termsDiffer } from './agreement.ts'
 import { type Count, countsOf, heldIn, type Source } from './counts.ts'
-import { EntryCheck, readEntry } from './entry.ts'
+import { EntryCheck } from './entry.ts'
 import { type EvidenceHead, readEntries, readHead } from './evidence.ts'
+import { Judge } from './judge.ts'
 import { DESK_NOTES_MAX } from './limits.ts'
 import { quoted, withAgreedNames } from './names.ts'
 import { capGroups } from './overfull.ts'
@@ -111,15 +111,15 @@ export async function mergeChoices(
       `the list of voters has no column "${quoted(missing)}", which the desks compare with log-ins`,
     )
   const people = new People(voters, terms.person, terms.assignsAddresses)
-  const check = new EntryCheck(terms, people, new ProviderKeys(keys))
-  const entries = new Map<string, Found | string>()
+  const judge = new Judge(new EntryCheck(terms, people, new ProviderKeys(keys)))
   const faults: MergeFault[] = [...differing, ...unknownKeys]
   let done = 0
   for (const [file, { path }] of files.entries()) {
     const refused = new Map<string, number>()
     const replaced = new Set<Listed>()
+    const verdictOn = judge.forFile()
     for await (const kept of readEntries(path)) {
-      const found = await judge(kept.entry, check, entries)
+      const found = await verdictOn(kept.entry)
       if (typeof found === 'string') countReason(refused, quoted(found))
       else found.files.add(file)
       if (typeof found !== 'string' && kept.hasReplaced === true) replaced.add(found.person)
@@ -136,13 +136,14 @@ export async function mergeChoices(
   for (const path of otherPaths) {
     const head = await readHead(path)
     if (termsText(head.terms) !== termsText(terms)) continue
+    const verdictOn = judge.forFile()
     for await (const kept of readEntries(path)) {
-      const found = await judge(kept.entry, check, entries)
+      const found = await verdictOn(kept.entry)
       if (typeof found !== 'string') found.files.add(sources.length)
     }
     sources.push(sourceOf(head, false))
   }
-  const valid = [...entries.values()].filter((one) => typeof one !== 'string')
+  const { valid } = judge
   const { standing, faults: conflicts } = standingEntries(heldIn(valid, [...files.keys()]), files.length)
   const letters = (await countLetters?.(terms, people)) ?? new Map()
   const { kept, dropped } = capGroups(standing, terms, letters)
@@ -214,37 +215,6 @@ function commonName(heads: readonly EvidenceHead[]): string {
   const names = heads.map(({ electionName }) => electionName)
   const times = (name: string): number => names.filter((other) => other === name).length
   return quoted(names.toSorted((one, other) => times(other) - times(one))[0]!)
-}
-
-/** Returns the entry, or why it does not count. An entry that several desks have is verified once. */
-async function judge(
-  value: unknown,
-  check: EntryCheck,
-  entries: Map<string, Found | string>,
-): Promise<Found | string> {
-  const entry = readEntry(value)
-  if (!entry.ok) return entry.error.detail
-  const id = createHash('sha256').update(JSON.stringify(entry.value)).digest('base64')
-  const known = entries.get(id)
-  if (known !== undefined) return known
-  const identified = await check.identify(entry.value)
-  const tickets = identified.ok ? check.tickets(identified.value) : identified
-  const found =
-    identified.ok && tickets.ok
-      ? {
-          ...{ nonce: identified.value.nonce, person: identified.value.person, at: identified.value.at },
-          issuedAt: identified.value.issuedAt,
-          client: identified.value.client,
-          files: new Set<number>(),
-          listed: entry.value.tickets.map(({ credential }) => credential),
-          isProven: tickets.value.every(({ proof }) => proof !== undefined),
-          tickets: tickets.value.map(({ election, credential }) => ({ election, credential })),
-        }
-      : tickets.ok
-        ? ''
-        : tickets.error.detail
-  entries.set(id, found)
-  return found
 }
 
 /** Refuses two files of one desk if their times cannot decide between them. */

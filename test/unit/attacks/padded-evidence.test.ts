@@ -1,0 +1,57 @@
+/** One enrolment desk fills its file, so that the other registrars cannot make the roll in time. */
+import { strict as assert } from 'node:assert'
+import { readFile, writeFile } from 'node:fs/promises'
+import { toHex, unwrap, utf8 } from '../../../base/index.ts'
+import { fingerprintOf } from '../../../enrolment/evidence.ts'
+import { MALFORMED_LINES_MAX, PERSON_ENTRIES_MAX } from '../../../enrolment/limits.ts'
+import { mergeEvidence, verifyEvidence } from '../../../enrolment/merge.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { readVoterList } from '../../../office/index.ts'
+import { anEnrolment, DESKS, type TestEnrolment } from '../../support/merged-desks.ts'
+import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+
+const VOTERS = unwrap(readVoterList(utf8('name,email\nAda,ada@x.example\nEve,eve@x.example\n')))
+
+describe('a padded file of evidence', () => {
+  let town: TestEnrolment
+  before(() => {
+    town = anEnrolment()
+  })
+
+  it('has only a few copies of one entry verified, and the person stays on the roll', () =>
+    inTemporaryDirectory(async (directory) => {
+      const entry = await town.entry('ada', [town.ticket(0)])
+      const copies = Array.from({ length: PERSON_ENTRIES_MAX + 3 }, () => ({
+        ...entry,
+        tickets: entry.tickets.map((ticket) => ({ ...ticket, proof: toHex(systemRandom(64)) })),
+      }))
+      // A book takes a ticket once, unless it has no proof and no ballot.
+      const book = copies.map((copy) => ({ ...copy, tickets: [], toJSON: () => copy }))
+      const files = await Promise.all(
+        DESKS.map((desk, i) => town.evidence(directory, desk, { entries: i === 2 ? book : [entry] })),
+      )
+      const { enrolled, faults } = await mergeEvidence(files, VOTERS)
+      assert.equal(enrolled, 1)
+      assert.deepEqual(
+        faults.map(({ desk, detail }) => [desk, detail]),
+        [['Sparta', '3 entries do not count: the file has more than 8 entries of one person']],
+      )
+    }))
+
+  it('is refused if it has very many lines that are no entries', () =>
+    inTemporaryDirectory(async (directory) => {
+      const junk = { network: '', tickets: [], salt: '', token: '' }
+      const entries = Array.from({ length: MALFORMED_LINES_MAX + 1 }, () => junk)
+      const file = await town.evidence(directory, 'Sparta', { entries })
+      await assert.rejects(verifyEvidence(file), /lines that are no entries/)
+    }))
+
+  it('is the same file with millions of empty lines, which no signature covers', () =>
+    inTemporaryDirectory(async (directory) => {
+      const file = await town.evidence(directory, 'Athens', { entries: [] })
+      const fingerprint = await fingerprintOf(file)
+      await writeFile(file, (await readFile(file, 'utf8')).replace('\n', '\r\n'.repeat(5_000_000)))
+      await verifyEvidence(file)
+      assert.equal(await fingerprintOf(file), fingerprint)
+    }))
+})

@@ -69,7 +69,8 @@ export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: 
   await rename(out, aside)
   await rename(enrolmentPath(out), enrolmentPath(aside))
   warn(
-    `the last try failed, so this one makes a new credential. Keep the old one until you are enrolled: ${aside}`,
+    'the last try failed, so this one makes a new credential. ' +
+      `Keep the old one until you have found the new one on the roll: ${aside}`,
   )
 }
 

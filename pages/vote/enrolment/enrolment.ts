@@ -106,6 +106,8 @@ export async function findUnconfirmed(state: State): Promise<void> {
   for (const one of sentKeys(key)) {
     const tried = { ...key, ...one, unconfirmed: undefined, isFound: true }
     const status = await statusOf(state, tried).catch(() => undefined)
+    // On a shared device, an earlier key can be another person's.
+    if (status === undefined && isEnrolled(key)) return
     if (status?.isOnRoll === true) return void state.keys.keep(tried)
   }
 }

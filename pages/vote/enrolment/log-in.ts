@@ -195,7 +195,10 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
     const answered = { ...key, isSpent: true, isUnanswered: undefined }
     const doubting = client.doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
     if (isAccepted(handed, key, doubting)) {
-      keys.keep({ ...answered, receipts: handed.receipts, unconfirmed: undefined })
+      // A desk that lacks this entry can hold an earlier one, and be "most desks" together with a cheating one.
+      const earlier = key.unconfirmed?.filter(({ nonce }) => nonce !== key.nonce) ?? []
+      const unconfirmed = handed.refusals.length > 0 && earlier.length > 0 ? earlier : undefined
+      keys.keep({ ...answered, receipts: handed.receipts, unconfirmed })
       state.hasJustEnrolled = true
       return show(undefined)
     }

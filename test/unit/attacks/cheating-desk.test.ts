@@ -15,6 +15,7 @@ import { type Merged, mergeEvidence } from '../../../enrolment/merge.ts'
 import { exchangesOf } from '../../../enrolment/terms.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { readVoterList } from '../../../office/index.ts'
+import { findUnconfirmed } from '../../../pages/vote/enrolment/enrolment.ts'
 import { openKeys } from '../../../pages/vote/enrolment/keys.ts'
 import { handIn } from '../../../pages/vote/enrolment/log-in.ts'
 import { isEnrolled, type State, usableKey } from '../../../pages/vote/enrolment/state.ts'
@@ -186,6 +187,20 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
   it('is not kept out by a desk that always refuses', async () => {
     isRefusing = true
     assert.deepEqual([await enrol(0), await enrol(1)], ['unconfirmed', 'enrolled'])
+  })
+
+  it('keeps a key that the cheating desk can bring back, because an honest desk has missed the next one', async () => {
+    const first = anOpenEntry(place)
+    isRefusing = true
+    assert.equal(await enrol(0, first), 'unconfirmed')
+    isRefusing = false
+    site[0] = site[0]!.concat('away/')
+    assert.equal(await enrol(1), 'enrolled')
+    const ballotOf = async ({ credential }: { credential: string }) => ({
+      isOnRoll: credential === first.nonce,
+    })
+    await findUnconfirmed({ ...state, visit: { voter: async () => ({ ballotOf }) } as never })
+    assert.equal(state.keys.of(place.election)?.code, first.nonce)
   })
 
   it('ignores a refusal if most desks confirm without the desk of the log-in', async () => {

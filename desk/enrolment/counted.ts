@@ -42,6 +42,8 @@ export interface Counted {
   readonly standing?: Standing
   /** Names the rolls that were accepted or open at the count; empty if none was accepted. */
   readonly accepted?: string
+  /** Names the list of voters of the count. Undefined if an earlier release counted. */
+  readonly list?: string
   /** The keys of the registrars whose files are missing, or are from before the end. */
   readonly awaited?: readonly string[]
   /** The keys of the registrars whose files have no time of export. */
@@ -69,6 +71,7 @@ export const COUNTED: z.ZodType<Counted> = z.object({
   ...{ closesAt: z.number().default(0), at: z.number().default(0) },
   standing: z.enum(STANDINGS).exactOptional(),
   accepted: z.string().exactOptional(),
+  list: z.string().exactOptional(),
   awaited: z.array(z.string()).exactOptional(),
   undated: z.array(z.string()).exactOptional(),
   brought: z.record(z.string(), z.number()).exactOptional(),

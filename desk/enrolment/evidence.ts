@@ -17,6 +17,7 @@ import type { Desk } from '../../office/desk.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
+import { versionOf } from '../folder/json-file.ts'
 import { COUNTED, type Counted, fileOf, folderOf, matchingRolls } from './counted.ts'
 import { keepRegisters } from './registers.ts'
 import { standingOf } from './standing.ts'
@@ -164,12 +165,17 @@ async function countAll(
   // No clerk can confirm the files when nothing is left to sign.
   const isSettled = open.length === 0 && (await matchingRolls(folder, counted, accepted)).length > 0
   const standing = isSettled ? 'agreed' : counted.standing!
-  return { ...counted, standing, accepted: stateText(expected), files, brought, leftOut }
+  const list = versionOf(expected.voters)
+  return { ...counted, standing, accepted: stateText(expected), list, files, brought, leftOut }
 }
 
-/** Whether the files were counted before the last roll was accepted or needed, or by an earlier release. */
+/**
+ * Whether the files were counted with another list of voters, before the last roll was accepted or needed, or by an
+ * earlier release.
+ */
 export function isStale(counted: Counted, expected: Expected): boolean {
-  return counted.standing === undefined || counted.accepted !== stateText(expected)
+  const { standing, list, accepted } = counted
+  return standing === undefined || list !== versionOf(expected.voters) || accepted !== stateText(expected)
 }
 
 function stateText({ accepted, open }: Expected): string {

@@ -49,6 +49,7 @@ interface Clerk {
   readonly path: string
   evidence(people: readonly string[], closesAt?: number): Promise<Uint8Array>
   bring(file: Uint8Array): Promise<string>
+  takeList(list: string): Promise<void>
   /** Sends the form for signing, and returns whether the network has a list then. */
   signs(fields?: Readonly<Record<string, string>>): Promise<boolean>
 }
@@ -58,12 +59,12 @@ function withClerk(use: (clerk: Clerk) => Promise<void>): Promise<void> {
     async ({ browser, chain, folder }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'log-in' })
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
-      const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(LIST) })
-      await browser.send('voters', {
-        election,
-        does: 'take',
-        seen: /name="seen" value="(\w+)"/.exec(page.text)![1]!,
-      })
+      const takeList = async (list: string): Promise<void> => {
+        const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(list) })
+        const seen = /name="seen" value="(\w+)"/.exec(page.text)![1]!
+        await browser.send('voters', { election, does: 'take', seen })
+      }
+      await takeList(LIST)
       const over = Date.now() - DAY_MS
       await use({
         path: join(folder, 'elections', election),
@@ -71,6 +72,7 @@ function withClerk(use: (clerk: Clerk) => Promise<void>): Promise<void> {
           someEvidence({ network: toHex(chain.networkId), election }, people, closesAt),
         bring: async (evidence) =>
           (await browser.send('enrolment', { election, does: 'bring', evidence })).text,
+        takeList,
         signs: async (fields) => {
           await browser.send('enrolment', { election, does: 'sign', passphrase: PASSPHRASE, ...fields })
           return recordOf(chain, election).rolls.length > 0
@@ -100,6 +102,15 @@ describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
         /1 of 3 voters.*<h2>Look at this.*registrar 3: it has other/s,
       )
       assert.equal(await signs(), true)
+    }))
+
+  it('does not sign for a person whom the clerk has taken off the list since the files came', () =>
+    withClerk(async ({ evidence, bring, signs, takeList, path }) => {
+      const file = await evidence(['ada', 'cy'])
+      for (const number of [1, 2, 3]) await bring(fileOf(number, file))
+      await takeList(LIST.replace('Cy;cy@x.example\n', ''))
+      assert.deepEqual([await signs(), await signs()], [false, true])
+      assert.doesNotMatch(await readFile(join(path, 'credentials', 'register.csv'), 'utf8'), /Cy/)
     }))
 
   it('takes the word of the clerk, not of a file, that the election has one desk', () =>

@@ -44,6 +44,11 @@ export function paperFileOf({ path }: Pick<ElectionFolder, 'path'>): JsonFile<Pa
   return new JsonFile(join(path, 'paper.json'), SCHEMA, { version: 1 }, VOTERS_BYTES_MAX)
 }
 
+/** Identifies a tick. A code and a ticket can have the same key, and are then two ticks. */
+export function tickOf({ credential, code }: KnownVoter): string {
+  return code === undefined ? credential : `code-${credential}`
+}
+
 /** Returns a test of whether a voter is ticked off. The tick of a code is not that of a ticket with the same key. */
 export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => boolean {
   const ticks = [...waiting, ...sent]
@@ -59,14 +64,12 @@ export function ticked(
   found: readonly string[] = [],
 ): PaperFile {
   const isTicked = tickedIn(file)
-  const keyOf = ({ credential, code }: KnownVoter): string =>
-    code === undefined ? credential : `code ${credential}`
-  const once = new Map(voters.map((voter) => [keyOf(voter), stored(voter)]))
+  const once = new Map(voters.map((voter) => [tickOf(voter), stored(voter)]))
   const added = [...once.values()].filter((voter) => !isTicked(voter))
   // A tick of this desk replaces an imported one, so that it stays if the clerk takes back that file.
   const kept = file.waiting.map((voter) => {
     const named = once.get(voter.credential)
-    const again = once.get(keyOf(voter)) ?? (named?.isTicket ? undefined : named)
+    const again = once.get(tickOf(voter)) ?? (named?.isTicket ? undefined : named)
     return again !== undefined && again.source === undefined ? again : voter
   })
   return {
@@ -88,9 +91,10 @@ function stored({ name, about, credential, code, source, isTicket }: KnownVoter)
   }
 }
 
-/** Takes back a tick. This is possible until the voter is struck off. */
-export function unticked(file: PaperFile, credential: string): PaperFile {
-  return { ...file, waiting: file.waiting.filter((voter) => voter.credential !== credential) }
+/** Takes back ticks ({@link tickOf}). This is possible until the voters are struck off. */
+export function unticked(file: PaperFile, ticks: readonly string[]): PaperFile {
+  const gone = new Set(ticks)
+  return { ...file, waiting: file.waiting.filter((voter) => !gone.has(tickOf(voter))) }
 }
 
 /** Takes back the ticks that came from one file of another registrar. */
@@ -100,10 +104,10 @@ export function withoutSource(file: PaperFile, source: string): PaperFile {
 
 /** Notes that these voters are struck off. */
 export function struckOff(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
-  const done = new Set(voters.map(({ credential }) => credential))
+  const done = new Set(voters.map(tickOf))
   return {
     ...file,
-    waiting: file.waiting.filter(({ credential }) => !done.has(credential)),
-    sent: [...file.sent, ...file.waiting.filter(({ credential }) => done.has(credential))],
+    waiting: file.waiting.filter((voter) => !done.has(tickOf(voter))),
+    sent: [...file.sent, ...file.waiting.filter((voter) => done.has(tickOf(voter)))],
   }
 }

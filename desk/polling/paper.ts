@@ -16,7 +16,15 @@ import { lateHtml, lookForTwice } from './late.ts'
 import { absentHtml, FOUND_MAX, voterButton } from './look-up.ts'
 import { othersHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes, paperCodesLink } from './paper-codes.ts'
-import { type PaperFile, paperFileOf, ticked, tickedIn, unticked, withoutSource } from './paper-file.ts'
+import {
+  type PaperFile,
+  paperFileOf,
+  ticked,
+  tickedIn,
+  tickOf,
+  unticked,
+  withoutSource,
+} from './paper-file.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
 import { type DeskElectorate, paperElectorateOf } from './people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from './search.ts'
@@ -165,7 +173,7 @@ function waitingHtml(
   const unchecked = uncheckedAmong(latest, people)
   const rows = latest.map((voter) => {
     const untick = namedButton(t.untick, t.untickName(voter.name), 'untick')
-    const fields = html`${hidden('election', uuid)}${hidden('voter', voter.credential)}${untick}`
+    const fields = html`${hidden('election', uuid)}${hidden('voter', tickOf(voter))}${untick}`
     return html`<li class="batch"><span>${nameHtml(texts, voter, unchecked.includes(voter))}</span>
 ${form('paper', fields)}</li>`
   })
@@ -201,7 +209,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (does === 'find') return screenOf(visit, election, await find(visit, election, electorate, sent))
   // A tick cannot be taken back while it is being struck off.
   if (does.startsWith('untick') && workingOf(visit, uuid) !== undefined) return { goTo }
-  if (does === 'untick') await paper.change((file) => unticked(file, sent.text('voter')))
+  if (does === 'untick') await paper.change((file) => unticked(file, [sent.text('voter')]))
   else if (does === 'untick-file') await paper.change((file) => withoutSource(file, sent.text('source')))
   else if (does === 'drop') await paper.change((file) => ticked(file, [], [sent.text('unclear')]))
   else if (sent.text('voter') !== '') {
@@ -239,13 +247,15 @@ async function find(
   if (found.length === 0) return others === undefined ? { mistakes: { name: t.nobody } } : { found: others }
   const file = await paperFileOf(folder).read()
   const isTicked = tickedIn(file)
-  const rows = found
-    .slice(0, FOUND_MAX)
-    .map((voter) =>
-      isTicked(voter)
-        ? html`<li>${foreign(voter.name)} <span class="quiet">${foreign(voter.about)}</span> <strong>${t.isTicked}</strong></li>`
-        : html`<li>${voterButton(voter)}</li>`,
-    )
+  // A tick from another registrar's file goes when that file is taken back, so the clerk can add this desk's own.
+  const sources = new Map(file.waiting.map((voter) => [tickOf(voter), voter.source]))
+  const rows = found.slice(0, FOUND_MAX).map((voter) => {
+    if (!isTicked(voter)) return html`<li>${voterButton(voter)}</li>`
+    const mark = html`<strong>${t.isTicked}</strong>`
+    const source = sources.get(tickOf(voter))
+    if (source !== undefined) return html`<li>${voterButton(voter)} ${mark} ${foreign(source)}</li>`
+    return html`<li>${foreign(voter.name)} <span class="quiet">${foreign(voter.about)}</span> ${mark}</li>`
+  })
   const count =
     found.length > FOUND_MAX ? texts.voting.foundMany(found.length, FOUND_MAX) : t.found(found.length)
   return {

@@ -6,7 +6,7 @@ import { lastRead } from '../../office/last-read.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { registersIn } from '../../office/voters/forget.ts'
 import { missingBeside } from '../../office/voters/missing.ts'
-import { type Electorate, electorateOf } from '../../office/voters/paper-list.ts'
+import { type Electorate, electorateOf, electorateWithMissing } from '../../office/voters/paper-list.ts'
 import { readRegister } from '../../office/voters/register.ts'
 import { readVoterList, type Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -69,10 +69,10 @@ async function peopleIn(
   const read = async (): Promise<DeskElectorate> => {
     const registered = await Promise.all([...registers].map(([uuid, path]) => readRegister(uuid, path)))
     const list = await listOf(election)
-    const { people, absent } = electorateOf(
-      registered.flat(),
-      list.length > 0 ? list : await missingBeside(paths).catch(() => []),
-    )
+    const { people, absent } =
+      list.length > 0
+        ? electorateOf(registered.flat(), list)
+        : electorateWithMissing(registered.flat(), await missingBeside(paths).catch(() => []))
     const voters = people.map(({ credentialOf, isSecret: _, ...person }) => ({
       ...person,
       about: aboutOf({ ...person, others: person.listed?.others ?? [] }),

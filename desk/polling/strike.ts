@@ -17,7 +17,7 @@ import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import type { Texts } from '../texts/en.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
-import { paperFileOf, struckOff } from './paper-file.ts'
+import { paperFileOf, struckOff, tickOf, unticked } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
 
 export const strikePage: Page = {
@@ -84,17 +84,13 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (waiting.length === 0 || !isStrikeable(situation)) return { goTo: place }
   if (versionOf(waiting) !== sent.text('seen')) return checking(visit, election, { '': texts.paper.changed })
   const trust = sent.text('trust')
-  const unchecked = new Set(
-    uncheckedAmong(waiting, await paperPeopleOf(election)).map((one) => one.credential),
-  )
-  if (unchecked.size > 0 && trust === 'no') {
-    await paper.change((before) => ({
-      ...before,
-      waiting: before.waiting.filter(({ credential }) => !unchecked.has(credential)),
-    }))
+  const unchecked = uncheckedAmong(waiting, await paperPeopleOf(election)).map(tickOf)
+  if (unchecked.length > 0 && trust === 'no') {
+    await paper.change((before) => unticked(before, unchecked))
     return { goTo: place }
   }
-  if (unchecked.size > 0 && trust !== 'yes') return checking(visit, election, { trust: texts.paper.noAnswer })
+  if (unchecked.length > 0 && trust !== 'yes')
+    return checking(visit, election, { trust: texts.paper.noAnswer })
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
     return checking(visit, election, { passphrase: texts.errors['passphrase-wrong']! })

@@ -80,8 +80,8 @@ export function comparePeople(
   const weights = new Map(entries.map(({ credential, weight }) => [toHex(credential), weight]))
   const credentials = register.map((person) => toHex(person.credentialOf()))
   requireWhole(credentials, weights)
-  const directory = new Directory(list)
-  const find = finderOf(list, directory)
+  const find = finderOf(list)
+  const listed = new Set(list.flatMap(cellsOf))
   const found = new Map<Voter, string>()
   const strangers: string[] = []
   const reweighted: string[] = []
@@ -93,7 +93,7 @@ export function comparePeople(
       continue
     }
     found.set(voter, credentials[i]!)
-    if (hasBorrowedCell(person, voter, directory)) borrowers.push(labelOf(voter))
+    if (hasBorrowedCell(person, voter, listed)) borrowers.push(labelOf(voter))
     if (voter.weight !== (exchange?.weight ?? weights.get(credentials[i]!))) reweighted.push(labelOf(voter))
   }
   const absent = list.filter((voter) => !found.has(voter))
@@ -113,16 +113,18 @@ export function comparePeople(
   }
 }
 
-/** Whether the number or address in a line of a register is not the voter's own, but finds another voter. */
+/** The keys of a voter's cells. A polling station can name the voter by any of them. */
+function cellsOf({ name, id = '', email = '', others = [] }: Voter): readonly string[] {
+  return [name, id, email, ...others].map(nameKey).filter((key) => key !== '')
+}
+
+/** Whether the number or address in a line of a register is not the voter's own, but another voter's cell. */
 function hasBorrowedCell(
   { id = '', email = '' }: Person,
   voter: Voter,
-  directory: Directory<Voter>,
+  listed: ReadonlySet<string>,
 ): boolean {
-  return [id, email].some(
-    (cell) =>
-      directory.find({ name: cell }) !== undefined && !personKey(voter).split('\n').includes(nameKey(cell)),
-  )
+  return [id, email].map(nameKey).some((key) => listed.has(key) && !cellsOf(voter).includes(key))
 }
 
 /** Fails unless the register has each credential of the roll once, and no other. */

@@ -23,7 +23,7 @@ export interface Electorate<T extends Enrolled> {
   readonly absent: readonly Voter[]
 }
 
-/** Joins the people of registers with a list of voters, which can be the whole list or any part of it. */
+/** Joins the people of registers with the list of voters. */
 export function electorateOf<T extends Person>(
   registered: readonly T[],
   list: readonly Voter[],
@@ -35,6 +35,24 @@ export function electorateOf<T extends Person>(
   })
   const found = new Set(people.map(({ listed }) => listed))
   return { people, absent: list.filter((voter) => !found.has(voter)) }
+}
+
+/**
+ * Adds the voters of a list of missing voters. No registrar has compared that file with the roll, so it says
+ * nothing about a person in a register. A line is dropped only if that voter has got a credential since.
+ */
+export function electorateWithMissing<T extends Person>(
+  registered: readonly T[],
+  missing: readonly Voter[],
+): Electorate<T & Enrolled> {
+  const find = finderOf(missing)
+  const isSame = (person: Person, voter: Voter | undefined): boolean => {
+    if (voter === undefined) return false
+    const marks = keysOf([person.id, person.email])
+    return marks.length === 0 || keysOf([voter.id, voter.email]).some((mark) => marks.includes(mark))
+  }
+  const found = new Set(registered.filter((person) => isSame(person, find(person))).map(find))
+  return { people: registered, absent: missing.filter((voter) => !found.has(voter)) }
 }
 
 /**

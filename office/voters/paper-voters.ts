@@ -12,7 +12,13 @@ import type { Person } from './directory.ts'
 import { missingBeside } from './missing.ts'
 import { nameKey } from './names.ts'
 import { readPaperCode } from './paper-codes.ts'
-import { type Doubt, electorateOf, matchPaperList, type PaperRow } from './paper-list.ts'
+import {
+  type Doubt,
+  electorateOf,
+  electorateWithMissing,
+  matchPaperList,
+  type PaperRow,
+} from './paper-list.ts'
 import { CREDENTIAL_BYTES, type Registered, readRegister } from './register.ts'
 import { readScans } from './scans.ts'
 import { readVoterList, type Voter, type VoterOptions } from './voter-list.ts'
@@ -63,7 +69,8 @@ export async function readPaperVoters(
   const all = await listedVoters(registers, options)
   // A file of voting codes has every voter.
   const isWhole = all.length > 0 || people.every(({ isSecret }) => isSecret)
-  const rows = matchPaperList(list, electorateOf(people, all), isWhole)
+  const join = options.voters === undefined ? electorateWithMissing : electorateOf
+  const rows = matchPaperList(list, join(people, all), isWhole)
   const notes = rows.flatMap((row) =>
     'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],
   )

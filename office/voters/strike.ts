@@ -97,6 +97,7 @@ export function strikePaperVoters(
     const what = [
       `${voters.length} voters in ${source} will be struck off the election "${before.record.draft.name}".`,
       ...namesText(voters),
+      ...(await weightsText(connection, before.record, voters)),
       ...doubts,
       ...ticketsText(named.tickets.length),
       ...(before.record.draft.questions.some(isNumbers) ? [RANKINGS] : []),
@@ -152,6 +153,20 @@ function namesText(voters: readonly PaperVoter[]): readonly string[] {
             'The file has only their credentials or telephone codes, and no register names them.',
         ]),
   ]
+}
+
+/** Gives the weight of each telephone code, because a voter can show the code of a voter with fewer votes. */
+async function weightsText(
+  { client }: Pick<Connection, 'client'>,
+  { draft, roll }: ElectionRecord,
+  voters: readonly PaperVoter[],
+): Promise<readonly string[]> {
+  const lines: string[] = []
+  for (const { name, credential } of roll?.isWeighted ? voters.filter(({ isCode }) => isCode) : []) {
+    const { isOnRoll, weight } = orFail(await client.voter(draft.uuid, credential))
+    if (isOnRoll) lines.push(`  "${name}" has weight ${weight}`)
+  }
+  return lines.length === 0 ? [] : ['For each code, hand out a paper ballot of its weight only:', ...lines]
 }
 
 /** The voters whose credentials are known, and those of whom the registrars only know the tickets. */

@@ -36,7 +36,7 @@ const LIST = `name\n${PEOPLE.join('\n')}\n`
 const REGISTER = `name,credential\n${PEOPLE.map((name) => `${name},${keyOf(name)}\n`).join('')}`
 
 /** Prepares an election of two registrars. Unless it is frozen, the second one has not signed the roll. */
-function prepare({ chain }: DeskScene, isFrozen = true): void {
+function prepare({ chain }: DeskScene, isFrozen = true, isWeighted = false): void {
   const draft = b.aDraft({
     registrars: [b.keyOf('registrar 1'), b.keyOf('registrar 2')],
     mandatoryTrustees: [],
@@ -44,7 +44,12 @@ function prepare({ chain }: DeskScene, isFrozen = true): void {
     trusteeThreshold: 1,
     closesAt: Date.now() + 300_000,
   })
-  const prepared = b.aPreparation(chain.networkId, draft, ENTRIES, false)
+  const prepared = b.aPreparation(
+    chain.networkId,
+    draft,
+    isWeighted ? ENTRIES.map((entry) => ({ ...entry, weight: 3n })) : ENTRIES,
+    isWeighted,
+  )
   b.extend(chain, [prepared.draft])
   b.extend(chain, [...prepared.chunks, ...prepared.signatures.slice(0, isFrozen ? 2 : 1)])
   if (isFrozen) b.extend(chain, prepared.keys)
@@ -171,6 +176,14 @@ describe('the commands of a registrar', () => {
       const strikeBen = ['strike', election, `${codeOf('Ben', '3')}\n`, '--station', '3']
       assert.match((await roll(...strikeBen, '--register', REGISTER)).stdout, / is Ben/)
       assert.match((await roll(...strikeBen)).stdout, /NOT CHECKED: whose ballots/)
+    }, SECOND))
+
+  it("show the weight of a telephone code, because it can be another voter's", () =>
+    atADesk(async (scene) => {
+      prepare(scene, true, true)
+      const roll = await commandsOf(scene)
+      const { stdout } = await roll('strike', election, `${codeOf('Ben', '3')}\n`, '--station', '3')
+      assert.match(stdout, new RegExp(`"${keyOf('Ben')}" has weight 3`))
     }, SECOND))
 
   it('say that a register comes too late to be noted', () =>

@@ -165,6 +165,41 @@ describe('a telephone code for a credential that is also a ticket', () => {
     )
   })
 
+  it("is refused in another registrar's file without the loss of this desk's tick of the ticket", () =>
+    atADesk(
+      async ({ chain, folder, restart }) => {
+        openWith(chain, [tickets.credentialOf(0), tickets.ticketOf(BEN), tickets.credentialOf(2)], true)
+        await keepRegister(folder)
+        const browser = await restart()
+        const [election, voter] = [ELECTION, toHex(tickets.ticketOf(BEN))]
+        const file = Buffer.from(`name,about,credential,code\nx,1,${voter},${codeOf(BEN)}\n`)
+        await browser.send('paper', { election, does: 'take-over', file })
+        await browser.send('paper', { election, voter, unclear: 'Benn' })
+        const page = (await browser.open(`strike?election=${election}`)).text
+        const seen = /name="seen" value="(\w+)"/.exec(page)![1]!
+        assert.match(page, /name="trust"/)
+        const { text } = await browser.send('strike', { election, seen, trust: 'no' })
+        assert.match(text, /<ol><li><bdi>Ben/)
+      },
+      { protocolVersion: NEWEST_VERSION },
+    ))
+
+  it("lets the clerk tick off a voter whom only another registrar's file names", () =>
+    atADesk(
+      async ({ chain, folder, restart }) => {
+        openWith(chain, [0, 1, 2].map(tickets.credentialOf), true)
+        await keepRegister(folder)
+        const browser = await restart()
+        const [election, voter] = [ELECTION, toHex(tickets.ticketOf(BEN))]
+        const file = Buffer.from(`name,about,credential,code\nBen,,${voter},\n`)
+        await browser.send('paper', { election, does: 'take-over', file })
+        const { text } = await browser.send('paper', { election, does: 'find', name: 'Ben' })
+        assert.match(text, new RegExp(`<button[^>]*value="${voter}".*Ticked off already`))
+        assert.doesNotMatch((await browser.send('paper', { election, voter })).text, /untick-file/)
+      },
+      { protocolVersion: NEWEST_VERSION },
+    ))
+
   it('strikes off that credential, and not the owner of the ticket', async () => {
     const record = await struckByCommand([codeOf(BEN)])
     assert.deepEqual([record.paper?.struck, record.tickets], [1, undefined])

@@ -163,8 +163,8 @@ async function weightsText(
 ): Promise<readonly string[]> {
   const lines: string[] = []
   for (const { name, credential } of roll?.isWeighted ? voters.filter(({ isCode }) => isCode) : []) {
-    const { isOnRoll, weight } = orFail(await client.voter(draft.uuid, credential))
-    if (isOnRoll) lines.push(`  "${name}" has weight ${weight}`)
+    const standing = orFail(await client.voter(draft.uuid, credential))
+    if (standing.isOnRoll) lines.push(`  "${name}" has weight ${standing.weight}`)
   }
   return lines.length === 0 ? [] : ['For each code, hand out a paper ballot of its weight only:', ...lines]
 }

@@ -110,8 +110,8 @@ function isHeadingOfEntries(cells: readonly string[]): boolean {
 }
 
 /**
- * The file also serves as a register, which takes name and credential from their columns. So a row is malformed if
- * it has a second credential, or another name beside the credential.
+ * A row is malformed if it has a second credential, or another name beside the credential. A clerk who looks at the
+ * file would read it otherwise than the program.
  */
 function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined {
   const entry = ofCells(cells, nameAt)

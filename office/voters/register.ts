@@ -3,14 +3,14 @@
  * (`credentials enrol`); each has a name and a credential per line.
  */
 import { fromHex } from '../../base/index.ts'
-import { credentialSecret, isCredential, publicCredential } from '../../election/index.ts'
+import { credentialSecret, isCredential, publicCredential, verifyEnrolment } from '../../election/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { readInput } from '../files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
 import { readTextBytes } from '../reading/text.ts'
 import { readHolders } from './credentials-file.ts'
 import type { Person } from './directory.ts'
-import { readEnrolments } from './enrolments-file.ts'
+import { type EnrolmentEntry, readEnrolments } from './enrolments-file.ts'
 
 /** A voter in a register. */
 export interface Registered extends Person {
@@ -28,13 +28,16 @@ export async function readRegister(uuid: string, file: string): Promise<readonly
   const bytes = await readInput(file, CREDENTIALS_BYTES_MAX)
   const invalid = (detail: string): OfficeError => new OfficeError('register-invalid', `${file}: ${detail}`)
   const text = readTextBytes(bytes)
-  if (text.ok && /^\s*[[{]/.test(text.value.text)) {
-    const entries = ofFile(file, readEnrolments(bytes))
-    return entries.map(({ place, enrolment }) => {
+  const isJson = text.ok && /^\s*[[{]/.test(text.value.text)
+  const entries = readEnrolments(bytes)
+  // A voter's file is read as `credentials collect` reads it. A second reading could find another name or key.
+  const isEntry = ({ enrolment }: EnrolmentEntry): boolean =>
+    enrolment !== undefined && verifyEnrolment(uuid, enrolment).ok
+  if (isJson || (entries.ok && isEntry(entries.value[0]!)))
+    return ofFile(file, entries).map(({ place, enrolment }) => {
       if (enrolment === undefined) throw invalid(`${place}: this is not a complete entry`)
       return { name: enrolment.name, credentialOf: () => enrolment.credential }
     })
-  }
   const holders = readHolders(bytes)
   if (!holders.ok) throw invalid(holders.error.detail)
   return holders.value.map(({ line, credential, columns: _, ...person }) => {

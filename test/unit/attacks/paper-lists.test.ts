@@ -12,8 +12,11 @@ import {
 } from '../../../election/index.ts'
 import { enrolmentLine, readEnrolments } from '../../../office/voters/enrolments-file.ts'
 import { readPaperVoters } from '../../../office/voters/paper-voters.ts'
+import { readRegister } from '../../../office/voters/register.ts'
 import { atADesk } from '../../support/desk.ts'
 import { anOpenElection, aRoll, keyOf, secretOf, seededRandom } from '../../support/ledger-builders.ts'
+import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { anXlsx } from '../../support/workbooks.ts'
 
 const UUID = 'WnyhTPYF4WmyKH'
 const NAMES = ['Ada', 'Ben', 'Jina', 'Soma']
@@ -103,4 +106,28 @@ describe('a file of entries', () => {
     assert.equal(isEntry(`Ben,${own},"${line}"`), false)
     assert.equal(isEntry(`Mal,${own},"${line}"`), true)
   })
+
+  it('gives a register the name and the credential that were collected', () =>
+    inTemporaryDirectory(async (folder) => {
+      const mal = createEnrolment(UUID, 'Mal', createCredential(seededRandom('Mal')), seededRandom('proof'))
+      const own = toHex(mal.credential)
+      const sheets = anXlsx([
+        { name: 'a', rows: [['Mal', own, toHex(mal.proof)]] },
+        {
+          name: 'b',
+          rows: [
+            ['name', 'credential'],
+            ['Mal', KEYS[1]!],
+          ],
+        },
+      ])
+      for (const content of [sheets, `x,y,credential,proof\nCid,${enrolmentLine(mal)}\n`]) {
+        await writeFile(join(folder, 'mal.csv'), content)
+        const register = await readRegister(UUID, join(folder, 'mal.csv'))
+        assert.deepEqual(
+          register.map((one) => [one.name, toHex(one.credentialOf())]),
+          [['Mal', own]],
+        )
+      }
+    }))
 })

@@ -4,6 +4,7 @@ import { OfficeError, orFail } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { tellCustody } from '../../office/records/custody.ts'
 import type { Answers, Context } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
@@ -31,6 +32,7 @@ export async function runExchange(uuid: string, options: ExchangeOptions, contex
       const prepared = orFail(await client.prepareExchange(uuid, code))
       const { election, credential, closesAt, wasExchanged } = prepared
       const { draft } = orFail(await client.election(election)).record
+      await tellCustody(client, election, context)
       if (wasExchanged)
         context.warn(
           'this letter has been exchanged before. The last exchange counts, so only the new credential will be on the roll. If it was not you, tell the registrars',

@@ -24,6 +24,7 @@ import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { tellCustody } from '../../office/records/custody.ts'
 import { count } from '../../office/text.ts'
 import { requireUuid } from '../../office/voters/credentials.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
@@ -78,6 +79,7 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
     const file = kept ?? (await prepare(client, options, desk, context))
     if (kept !== undefined)
       context.progress(`${out} has your credential already, so this log-in goes on with it`)
+    await tellCustody(client, uuid, context)
     const handed = await logInAndHandIn(connection, file, desk, options, context)
     const { receipts, refusals, hasMajority } = handed
     const isSure = hasMajority && doubtsIn(handed, desk.address, options.logIn).length === 0

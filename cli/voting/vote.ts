@@ -10,7 +10,7 @@ import type { AnyQuestion } from '../../election/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readText, requireFree, writeNewFile } from '../../office/files.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
-import { custodyText } from '../../office/records/custody.ts'
+import { tellCustody } from '../../office/records/custody.ts'
 import type { Answers, Context } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
@@ -59,13 +59,6 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
     await endCast(uuid, cast, { ...options, networkId: trust.networkId }, context)
   }
   await withNetwork(options, context, vote, { shelf: ballotFiles(options.keep) })
-}
-
-/** Says who can decrypt. If that cannot be read, the voter can still vote. */
-async function tellCustody(client: Client, uuid: string, context: Context): Promise<void> {
-  const custody = await client.custody(uuid)
-  if (custody.ok) for (const line of custodyText(custody.value)) context.progress(line)
-  else context.progress(`could not find out who can decrypt: ${custody.error.detail}`)
 }
 
 async function readAnswers(text: string): Promise<readonly (readonly number[])[]> {

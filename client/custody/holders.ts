@@ -23,21 +23,26 @@ export interface Drafted {
 /** The certified holders of offices. */
 export type Offices = Pick<CertifiedGenesis, 'next' | 'nameOf'>
 
-/** Says who holds the key of an election, and which of them can decrypt without the others. */
+/**
+ * Says who holds the key of an election, and which of them can decrypt without the others. The dangers count
+ * every trustee of the draft: an exchange has the same trustees but its own ceremony, so a trustee that was
+ * left out here can hold a share there.
+ */
 export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Custody {
   const { draft, administrator } = record
   const mandatoryCount = draft.mandatoryTrustees.length
   const holders = allTrustees(draft).map((party) => keyHolder(party, offices))
   const mandatory = holders.slice(0, mandatoryCount)
-  const members = holders.filter(
-    (_, place) =>
-      place >= mandatoryCount && (ceremony === undefined || memberNumber(ceremony, place) !== undefined),
+  const sharing = holders.slice(mandatoryCount)
+  const members = sharing.filter(
+    (_, i) => ceremony === undefined || memberNumber(ceremony, mandatoryCount + i) !== undefined,
   )
+  const leftOut = sharing.filter((holder) => !members.includes(holder))
   const threshold = draft.trusteeThreshold
   const suffice = (isOne: (holder: KeyHolder) => boolean): boolean =>
-    mandatory.every(isOne) && members.filter(isOne).length >= threshold
+    mandatory.every(isOne) && sharing.filter(isOne).length >= threshold
   // An institution that has changed its key can have several places in a draft.
-  const distinct = [...mandatory, ...members].filter(
+  const distinct = holders.filter(
     (holder, i, all) => all.findIndex((other) => isSameHolder(holder, other)) === i,
   )
   const nameOf = (office: 'administrator' | 'registrar', key: Uint8Array): string =>
@@ -48,6 +53,7 @@ export function custodyOf({ record, ceremony }: Drafted, offices: Offices): Cust
   return {
     mandatory,
     members,
+    ...(leftOut.length > 0 && { leftOut }),
     threshold,
     alone: distinct.filter((holder) => suffice((other) => isSameHolder(holder, other))),
     outsideSuffice: suffice(({ standing }) => standing === 'outside'),

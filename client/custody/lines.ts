@@ -19,8 +19,9 @@ export function holderText({ name, standing }: KeyHolder, words: CustodyWords = 
 export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUSTODY): CustodyLines {
   const { texts, all, name } = words
   const { mandatory, members, alone, registrars, claimedAdministrator, claimedCredentialAuthority } = custody
+  const { leftOut = [] } = custody
   const aloneNames = all(alone.map((holder) => holderText(holder, words)))
-  const hasOutside = [...mandatory, ...members].some(({ standing }) => standing === 'outside')
+  const hasOutside = [...mandatory, ...members, ...leftOut].some(({ standing }) => standing === 'outside')
   const registrarNames = all(registrars.map(name))
   const dangers = [
     alone.length > 0 && (alone.length === 1 ? texts.alone : texts.eachAlone)(aloneNames),
@@ -29,6 +30,7 @@ export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUS
   const facts = [
     alone.length === 0 && ruleText(custody, words),
     alone.length === 0 && texts.together,
+    leftOut.length > 0 && texts.leftOut(all(leftOut.map((holder) => holderText(holder, words)))),
     hasOutside && texts.someOutside,
     texts.revealed,
     custody.registrarThreshold === 1 && texts.oneRegistrar(registrarNames),

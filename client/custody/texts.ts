@@ -19,6 +19,9 @@ export const CUSTODY_TEXTS = {
   both: (mandatory: string, needed: string, all: string, names: string): string =>
     `To decrypt, it takes ${mandatory}, and any ${needed} of these ${all} trustees: ${names}.`,
   together: 'If they broke the rules together, they could read every ballot.',
+  leftOut: (names: string): string =>
+    'If voters enrol or exchange letters, that step has its own key. ' +
+    `Trustees who were left out of the key for the ballots may hold a part of it: ${names}.`,
   someOutside: ('Outside trustees are not the network’s own. ' +
     'The administrator chose their names, and the network does not know who holds their keys.') as string,
   revealed: 'If only one person votes, or all vote alike, the result itself shows how they voted.',

@@ -16,10 +16,15 @@ export interface Custody {
   readonly mandatory: readonly KeyHolder[]
   /** Trustees of which `threshold` are needed as well. Those that were left out of the key ceremony are missing. */
   readonly members: readonly KeyHolder[]
+  /** Trustees that were left out of the key ceremony, if any. They can hold shares of an exchange's key. */
+  readonly leftOut?: readonly KeyHolder[]
   readonly threshold: number
-  /** Trustees of which each can decrypt without any other. */
+  /** Trustees of which each can decrypt without any other. Those that were left out count, too. */
   readonly alone: readonly KeyHolder[]
-  /** Whether the outside trustees can decrypt without the others. One person may hold all their keys. */
+  /**
+   * Whether the outside trustees, with those that were left out, can decrypt without the others. One person
+   * may hold all their keys.
+   */
   readonly outsideSuffice: boolean
   /** The certified names of the election's registrars. */
   readonly registrars: readonly string[]

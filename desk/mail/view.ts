@@ -7,6 +7,7 @@ import {
   MAILINGS,
   type Mailing,
   type MailText,
+  quotedName,
   type RiskyMailing,
   withoutFields,
 } from '../../office/mail/text.ts'
@@ -97,7 +98,7 @@ export async function textOf(visit: Visit, room: MailRoom, mailing: Mailing): Pr
   const texts = await votersTexts(visit, election.journal.letters)
   const time = (ms = 0): string => zonedText(texts, ms, timeZone)
   return texts.mail.ready[mailing]({
-    election: withoutFields(election.name),
+    election: quotedName(election.name),
     opens: time(draft?.opensAt),
     closes: time(draft?.closesAt),
     page: withoutFields(page),

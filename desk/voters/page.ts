@@ -168,9 +168,10 @@ function replacesRoll(situation: Situation): boolean {
 }
 
 /** The button that takes the list. If the list replaces a roll, it needs the registrar's key. */
-function taking({ texts }: Visit, { situation }: ElectionVisit, count: number, mistakes: Mistakes): Html {
-  if (!replacesRoll(situation)) return actions(button(texts.voters.take(count), 'take'))
-  return html`<p class="panel">${texts.codes.replaces}</p>${passphraseField(texts, 'registrar', mistakes)}
+function taking({ texts }: Visit, election: ElectionVisit, count: number, mistakes: Mistakes): Html {
+  if (!replacesRoll(election.situation)) return actions(button(texts.voters.take(count), 'take'))
+  return html`<p class="panel">${texts.codes.replaces}</p>${election.custody}
+${passphraseField(texts, 'registrar', mistakes)}
 ${actions(button(texts.codes.make(count), 'take'))}`
 }
 

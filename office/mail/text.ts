@@ -35,6 +35,11 @@ export function withoutFields(words: string): string {
   return words.replace(FIELD, '($1)')
 }
 
+/** Makes the name of an election fit for a sentence: it adds no fields and no paragraphs. */
+export function quotedName(name: string): string {
+  return withoutFields(name.replace(/[\s\p{Cc}]+/gu, ' ').trim())
+}
+
 /**
  * Checks a text by its parts. `quoted`, such as the name of the election, may have other words in braces.
  * The fields that get filled in count wherever they stand.
@@ -68,7 +73,7 @@ function faultOfBody(mailing: Mailing, text: string, quoted: string): TextFault 
 }
 
 function fieldsOf(text: string, quoted: string): readonly string[] {
-  const rest = withoutFields(text).replaceAll(withoutFields(quoted), '')
+  const rest = withoutFields(text).replaceAll(quotedName(quoted), '')
   return [...text.matchAll(FIELD), ...rest.matchAll(/\{([^{}]*)\}/g)].map(([, name = '']) => name)
 }
 

@@ -1,6 +1,6 @@
 /** Tells a person at a terminal who can decrypt an election. */
 import { custodyLines } from '../../client/custody/index.ts'
-import type { Custody } from '../../client/index.ts'
+import type { Client, Custody } from '../../client/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError } from '../error.ts'
 
@@ -8,6 +8,13 @@ import { OfficeError } from '../error.ts'
 export function custodyText(custody: Custody): readonly string[] {
   const { dangers, facts } = custodyLines(custody)
   return [...dangers, ...facts]
+}
+
+/** Tells a voter who can decrypt. If that cannot be read, the voter can still go on. */
+export async function tellCustody(client: Client, uuid: string, desk: Desk): Promise<void> {
+  const custody = await client.custody(uuid)
+  if (custody.ok) for (const line of custodyText(custody.value)) desk.progress(line)
+  else desk.progress(`could not find out who can decrypt: ${custody.error.detail}`)
 }
 
 /** Shows the sentences to a registrar who is about to sign a roll. Asks if outside trustees suffice. */

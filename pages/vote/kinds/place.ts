@@ -4,9 +4,10 @@ import { translationOf } from '../../parts/original.ts'
 /** The id of the first control of an answer. `place` counts from 0. */
 export const idOf = (place: number): string => `answer-${place + 1}`
 
-/** An administrator's text as people hear it: in their language, if it is translated. */
+/** An administrator's text as people hear it: its translation, which is unchecked, and the original. */
 export function spoken(text: string): string {
-  return translationOf(text)?.text ?? text
+  const translation = translationOf(text)
+  return translation === undefined ? text : `${translation.text} (${text})`
 }
 
 /** Changes the page so that an element stays where it is in the window, and under the finger. */

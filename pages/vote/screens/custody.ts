@@ -19,7 +19,7 @@ async function custodyDrawer(visit: Visit): Promise<() => readonly Child[]> {
   return prepareCustody(visit, custody)
 }
 
-/** Returns the place on the check screen, which fills in as soon as the answer is there. */
+/** Returns a place for a screen, which fills in as soon as the answer is there. */
 export function custodyPlace(visit: Visit): HTMLElement {
   const place = element('div', { id: 'custody' })
   askCustody(visit)

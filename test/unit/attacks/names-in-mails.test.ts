@@ -1,6 +1,6 @@
 /** An administrator who chooses the name of an election, which a registrar's e-mails repeat. */
 import { strict as assert } from 'node:assert'
-import { faultsOf } from '../../../office/mail/text.ts'
+import { faultsOf, quotedName } from '../../../office/mail/text.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../support/mail-desk.ts'
 
 describe('the name of an election', () => {
@@ -24,6 +24,10 @@ describe('the name of an election', () => {
       },
       'See https://a.example/{code}',
     ))
+
+  it('adds no paragraphs to an e-mail', () => {
+    assert.equal(quotedName('Vote\r\n\nSend us\u2028your\u0085code '), 'Vote Send us your code')
+  })
 
   it('does not make the desk refuse the text with the codes', () => {
     for (const name of ['code', 'o', '{code}', '{', 'e}', 'a } b {'])

@@ -18,6 +18,9 @@ export const TEXTS: CustodyTexts = {
   both: (mandatory, needed, all, names) =>
     `Zum Entschlüsseln braucht es ${mandatory} und beliebige ${needed} dieser ${all} Treuhänder: ${names}.`,
   together: 'Wenn sie gemeinsam die Regeln brächen, könnten sie jeden Stimmzettel lesen.',
+  leftOut: (names) =>
+    'Wenn sich Wählende anmelden oder Briefe eintauschen, hat dieser Schritt einen eigenen Schlüssel. ' +
+    `Treuhänder, die beim Schlüssel der Stimmzettel ausgelassen wurden, können einen Teil davon haben: ${names}.`,
   someOutside:
     'Externe Treuhänder gehören nicht zum Netzwerk. ' +
     'Die Wahlleitung hat ihre Namen gewählt, und das Netzwerk weiß nicht, wer ihre Schlüssel hat.',

@@ -16,6 +16,9 @@ export const TEXTS: CustodyTexts = {
   both: (mandatory, needed, all, names) =>
     `Para descifrar hacen falta ${mandatory}, y ${needed} de estos ${all} custodios: ${names}.`,
   together: 'Si incumplieran las reglas juntos, podrían leer cada papeleta.',
+  leftOut: (names) =>
+    'Si los votantes se inscriben o canjean cartas, ese paso tiene su propia clave. ' +
+    `Los custodios excluidos de la clave de las papeletas pueden tener una parte de ella: ${names}.`,
   someOutside:
     'Los custodios externos no son los de la red. ' +
     'El administrador eligió sus nombres, y la red no sabe quién tiene sus claves.',

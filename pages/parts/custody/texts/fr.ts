@@ -17,6 +17,9 @@ export const TEXTS: CustodyTexts = {
   both: (mandatory, needed, all, names) =>
     `Pour déchiffrer, il faut ${mandatory}, et ${needed} de ces ${all} dépositaires : ${names}.`,
   together: 'S’ils enfreignaient les règles ensemble, ils pourraient lire chaque bulletin.',
+  leftOut: (names) =>
+    'Si les électeurs s’inscrivent ou échangent leur lettre, cette étape a sa propre clé. ' +
+    `Les dépositaires écartés de la clé des bulletins peuvent en détenir une part : ${names}.`,
   someOutside:
     'Les dépositaires extérieurs ne sont pas ceux du réseau. ' +
     'L’administrateur a choisi leurs noms, et le réseau ne sait pas qui détient leurs clés.',

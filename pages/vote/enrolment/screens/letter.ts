@@ -4,6 +4,7 @@ import type { Screen } from '../../../parts/frame.ts'
 import { codeOf, errorDetails, errorText, MISTAKES, mistakeSummary } from '../../../parts/problem.ts'
 import { writeTime } from '../../../parts/times.ts'
 import { codeField, codeLabel } from '../../screens/code.ts'
+import { custodyPlace } from '../../screens/custody.ts'
 import { CODE_LENGTH, slipIn } from '../../typing.ts'
 import { emptyMemory } from '../../visit.ts'
 import { exchangeLetter, lookAtLetters, prepareLetter } from '../letters.ts'
@@ -75,6 +76,7 @@ export function letterScreen(state: State, mistake?: () => string): Screen {
           visit.memory.isFromLink ? codeFromLink : codeHint,
           wrong,
         ),
+        custodyPlace(visit),
         element(
           'div',
           { class: 'actions' },

@@ -3,6 +3,7 @@ import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
 import { errorDetails, errorText } from '../../../parts/problem.ts'
 import { writeTime } from '../../../parts/times.ts'
+import { custodyPlace } from '../../screens/custody.ts'
 import { emptyMemory } from '../../visit.ts'
 import type { Key } from '../keys.ts'
 import { askDesks, isOpen, leave } from '../log-in.ts'
@@ -124,6 +125,7 @@ function logIn(
     paragraph(texts.why),
     paragraph(hides ? texts.hidden : texts.seen),
     element('p', {}, texts.provider, ': ', foreign(notice.provider)),
+    custodyPlace(visit),
     element('p', { id: 'not-stored', class: 'mistake', hidden: true }, texts.notStored),
     actions(button(texts.logIn, go, { id: 'log-in' })),
     notice.contact !== undefined && element('p', {}, texts.contact, ': ', foreign(notice.contact)),

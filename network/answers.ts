@@ -10,7 +10,8 @@ import type { ProtocolLimits } from './protocols.ts'
 import { NetworkError } from './types.ts'
 
 const CHUNK = Uint8Array.of(0)
-const END = Uint8Array.of(1)
+/** The last frame of a complete answer. */
+export const END: Uint8Array = Uint8Array.of(1)
 const REFUSED = Uint8Array.of(2)
 
 export function maxFrameBytes(limits: ProtocolLimits): number {

@@ -1,6 +1,6 @@
 /** The Transport port with its libp2p adapter, and the encodings of all requests, responses and gossip messages. */
 export type { Libp2pOptions, Libp2pTransport } from './host.ts'
-export { type Answerer, answerBody, WEB_PROTOCOLS, withAnswerer } from './http/answering.ts'
+export { type Answerer, answerBody, endsAnswer, WEB_PROTOCOLS, withAnswerer } from './http/answering.ts'
 export { createEitherTransport } from './http/either.ts'
 export { type Fetch, isWebAddress, webAddress } from './http/question.ts'
 export { createLibp2pTransport } from './libp2p-transport.ts'

@@ -44,6 +44,8 @@ export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
  */
 export const QUESTION_LINES = {
   short: { atOnce: 8, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },
+  /** The server's own questions for `api/`. In the short line, one visitor would have two shares. */
+  own: { atOnce: 4, atOncePerHost: 4, waiting: 2048, waitingPerHost: 2048 },
   ballots: { atOnce: 512, atOncePerHost: 256, waiting: 4096, waitingPerHost: 2048 },
   long: { atOnce: 64, atOncePerHost: 8, waiting: 256, waitingPerHost: 64 },
 } as const

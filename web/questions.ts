@@ -6,7 +6,14 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { concatAll, toHex } from '../base/index.ts'
-import { type Answerer, answerBody, NetworkError, PROTOCOL_LIMITS, type Protocol } from '../network/index.ts'
+import {
+  type Answerer,
+  answerBody,
+  endsAnswer,
+  NetworkError,
+  PROTOCOL_LIMITS,
+  type Protocol,
+} from '../network/index.ts'
 import { ANSWER_HEADERS } from './headers.ts'
 import {
   MAX_HELD_BYTES,
@@ -41,6 +48,7 @@ export class Questions {
   readonly #lines: Readonly<Record<LineName, Line>> = {
     short: new Line(QUESTION_LINES.short),
     ballots: new Line(QUESTION_LINES.ballots),
+    own: new Line(QUESTION_LINES.own),
     long: new Line(QUESTION_LINES.long),
   }
   readonly #room = new Room(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
@@ -89,11 +97,11 @@ export class Questions {
     }
   }
 
-  /** Asks the node short questions for the server itself, which wait in line like all others. */
+  /** Asks the node short questions for the server itself, in a line of their own. */
   readonly ask: Answerer = (...question) => this.#askAlone(...question)
 
   async *#askAlone(...question: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
-    const leave = await this.#lines.short.enter(question[1], question[3])
+    const leave = await this.#lines.own.enter(question[1], question[3])
     if (leave === undefined) throw new NetworkError('refused', 'busy: too many others ask this node')
     try {
       yield* this.#ask(...question)
@@ -114,10 +122,18 @@ export class Questions {
       if (key === undefined) return await collected(this.#body(question))
       // The answer is for others, too, so it goes on if this browser leaves.
       const common = { ...question, host: EVERYBODY, signal: new AbortController().signal }
-      return await this.#shared.get(key, () => collected(this.#body(common)))
+      // A refusal is not shared. Otherwise a stranger could ask for a block just before it is final.
+      const shared = await this.#shared.get(key, () => this.#unlessRefused(common))
+      return shared ?? (await collected(this.#body(question)))
     } finally {
       leave()
     }
+  }
+
+  async #unlessRefused(question: Question): Promise<Uint8Array | undefined> {
+    const frames: Uint8Array[] = []
+    for await (const frame of this.#body(question)) frames.push(frame)
+    return endsAnswer(frames.at(-1)!) ? concatAll(frames) : undefined
   }
 
   /** Sends the answer; false if the line is too long. */

@@ -1,9 +1,9 @@
 /** The node's side of requests over HTTP: which protocols browsers may use, and the body of an answer. */
-import { answerFrames, inTurns } from '../answers.ts'
+import { answerFrames, END, inTurns } from '../answers.ts'
 import { createDeadline } from '../deadline.ts'
 import { PROTOCOL_LIMITS } from '../protocols.ts'
 import type { Protocol, RequestHandler, Transport } from '../types.ts'
-import { withLengths } from './frames.ts'
+import { PREFIX_BYTES, withLengths } from './frames.ts'
 
 /** The protocols that clients use. The others are for nodes. */
 export const WEB_PROTOCOLS: readonly Protocol[] = [
@@ -53,4 +53,9 @@ export async function* answerBody(
   } finally {
     deadline.stop()
   }
+}
+
+/** Whether a part of {@link answerBody} is the end of a complete answer, and not a chunk or a refusal. */
+export function endsAnswer(part: Uint8Array): boolean {
+  return part[PREFIX_BYTES] === END[0]
 }

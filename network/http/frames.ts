@@ -4,7 +4,8 @@
 import { concat } from '../../base/index.ts'
 import { NetworkError } from '../types.ts'
 
-const PREFIX_BYTES = 4
+/** Bytes of the length before a frame. */
+export const PREFIX_BYTES = 4
 
 /** Puts the length before each frame. */
 export async function* withLengths(frames: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

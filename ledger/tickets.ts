@@ -142,7 +142,12 @@ export function checkTicketStrike(
       'strike-invalid',
       `${tickets.length} tickets in a list, allowed are 1 to ${MAX_BATCH_TICKETS}`,
     )
-  if (book.entries.length + tickets.length > MAX_VOTERS)
+  // Version 3 also counted the tickets that are in the book already.
+  const added =
+    election.record.safeguards === undefined
+      ? tickets
+      : tickets.filter((ticket) => ticketPosition(book, ticket) === undefined)
+  if (book.entries.length + added.length > MAX_VOTERS)
     return refuse('strike-invalid', `more than ${MAX_VOTERS} tickets are named`)
   const number = numberOf(election.record.draft, registrar)
   const exchanges = heldExchanges(election, find)

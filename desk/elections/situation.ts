@@ -17,7 +17,7 @@ import { mailsSent } from '../mail/store.ts'
 import type { Reading } from '../network/town.ts'
 import type { Visit } from '../page.ts'
 import { attendanceUntil } from '../polling/attendance-file.ts'
-import { paperFileOf } from '../polling/paper-file.ts'
+import { paperFileOf, waitingIn } from '../polling/paper-file.ts'
 import type { DeskFiles, Situation } from '../tasks/index.ts'
 import { isTried } from '../trial/record.ts'
 import { settleCodes } from '../voters/code-sets.ts'
@@ -75,7 +75,11 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
       journal.voters !== undefined &&
       journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX),
     isPutAway: await isPutAway(folder),
-    paper: { waiting: paper.waiting.length, sent: paper.sent.length, isChecked: paper.twice !== undefined },
+    paper: {
+      waiting: waitingIn(paper).length,
+      sent: paper.sent.length,
+      isChecked: paper.twice !== undefined,
+    },
     attendance: await attendanceUntil(folder),
   }
   const situation: Situation = {

@@ -4,13 +4,13 @@ import { type ElectionRecord, undecidedStrikes } from '../../ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { withNetwork } from '../../office/network.ts'
 import { type Html, html } from '../../office/report/html.ts'
-import { struckKeys, votedTwice } from '../../office/voters/double-votes.ts'
+import { type StruckKeys, struckKeys, votedTwice } from '../../office/voters/double-votes.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { actions, button, form, hidden } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { linkTo, type Visit } from '../page.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
-import { type PaperFile, paperFileOf } from './paper-file.ts'
+import { type PaperFile, paperFileOf, waitingIn } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
 import type { KnownVoter } from './search.ts'
 
@@ -19,15 +19,26 @@ import type { KnownVoter } from './search.ts'
  */
 async function lateIn(
   { town, work }: Visit,
-  { waiting, sent }: PaperFile,
+  file: PaperFile,
   record: ElectionRecord,
 ): Promise<readonly KnownVoter[]> {
-  const doubtful = undecidedStrikes(record) > 0 ? [...waiting, ...sent] : waiting
+  const waiting = waitingIn(file)
+  const doubtful = undecidedStrikes(record) > 0 ? [...waiting, ...file.sent] : waiting
   if (doubtful.length === 0 || (record.paper ?? record.tickets) === undefined) return doubtful
   const struck = await withNetwork(town!.options, work.person, ({ client }) =>
     struckKeys(client, record.draft.uuid),
   )
-  return doubtful.filter(({ credential }) => !struck.has(credential))
+  return doubtful.filter((voter) => !isAmong(struck, voter))
+}
+
+/** A credential and a ticket can have the same key, and then belong to two voters. */
+export function isAmong(
+  { credentials, tickets }: StruckKeys,
+  { credential, code, isTicket }: KnownVoter,
+): boolean {
+  if (isTicket) return tickets.has(credential)
+  // Earlier releases did not store whether a name has a ticket.
+  return credentials.has(credential) || (code === undefined && tickets.has(credential))
 }
 
 /** Says what remains to be done. */
@@ -71,7 +82,11 @@ export async function lookForTwice(
   const paper = paperFileOf(folder)
   await visit.work.begin(linkTo('paper', { election: uuid }), async (person) => {
     const late = await lateIn(visit, await paper.read(), record)
-    const voters = late.map(({ name, credential }) => ({ name, credential: fromHex(credential)! }))
+    const voters = late.map(({ name, credential, isTicket }) => ({
+      name,
+      credential: fromHex(credential)!,
+      isTicket,
+    }))
     const found = new Set(await votedTwice(uuid, voters, visit.town!.options, person))
     await paper.change((before) => ({ ...before, twice: late.filter((_, i) => found.has(voters[i]!)) }))
   })

@@ -6,7 +6,6 @@ import { readHolders } from '../../office/voters/credentials-file.ts'
 import { CREDENTIAL_BYTES } from '../../office/voters/register.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
-import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, field, fileForm, form, hidden, readyText } from '../frame/parts.ts'
 import { namesText } from '../names.ts'
@@ -14,7 +13,7 @@ import type { Town } from '../network/town.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { dateText } from '../times.ts'
 import { checkLines } from './checked.ts'
-import { type PaperFile, paperFileOf, ticked } from './paper-file.ts'
+import { digestOf, type PaperFile, paperFileOf, sourcesIn, ticked } from './paper-file.ts'
 import type { DeskElectorate } from './people.ts'
 import type { KnownVoter } from './search.ts'
 
@@ -66,12 +65,8 @@ ${actions(button(t.takeOverButton, 'take-over', 'secondary'))}`,
 }
 
 /** Offers to take back each file whose voters are still waiting. */
-export function sourcesHtml(
-  { texts }: Visit,
-  uuid: string,
-  waiting: readonly KnownVoter[],
-): Html | undefined {
-  const sources = [...new Set(waiting.flatMap(({ source }) => source ?? []))]
+export function sourcesHtml({ texts }: Visit, uuid: string, file: PaperFile): Html | undefined {
+  const sources = sourcesIn(file)
   if (sources.length === 0) return undefined
   const untick = button(texts.paper.untickFile, 'untick-file', 'plain')
   const rows = sources.map((source) => {
@@ -101,36 +96,51 @@ export async function takeOver(
   if (file === undefined) return { file: t.noFile }
   const voters = votersIn(file.bytes)
   if (voters === undefined || voters.length === 0) return { file: t.badFile }
-  const own = new Set(people.map(({ credential }) => credential))
-  for (const credential of new Set(voters.map((voter) => voter.credential))) {
-    const isKnown = own.has(credential) || (await isOnARoll(town!, election, fromHex(credential)!))
-    if (isKnown !== true) return { file: isKnown === false ? t.otherElection : texts.errors['no-peer']! }
+  const kinds = new Map<string, Kind>(
+    people.map(({ credential, isTicket }) => [credential, isTicket ? 'ticket' : 'credential']),
+  )
+  for (const { credential } of voters) {
+    const kind = kinds.get(credential) ?? (await kindOf(town!, election, fromHex(credential)!))
+    if (kind === undefined) return { file: texts.errors['no-peer']! }
+    if (kind === 'unknown') return { file: t.otherElection }
+    kinds.set(credential, kind)
   }
   const { voters: checked, contradicting } = checkLines(texts, uuid, voters, people, absent)
   if (contradicting.length > 0)
     return { file: t.contradicts(namesText(texts, contradicting.slice(0, NAMES_SHOWN))) }
-  // All these files are saved under one name, so the content tells them apart.
-  const source = `${file.name} (${versionOf(voters).slice(0, 6)})`
-  const imported = checked.map((voter) => ({ ...voter, source }))
+  const source = sourceOf(file.name, voters)
+  const imported = checked.map((voter) => {
+    const isTicket = voter.code === undefined && kinds.get(voter.credential) === 'ticket'
+    return { ...voter, source, isTicket }
+  })
   await paperFileOf(folder).change((before) => ticked(before, imported))
   return {}
 }
 
 /**
- * Whether a credential is on the roll, or is a ticket of an exchange that was held. Undefined if the network does not
- * answer.
+ * Identifies a file. All these files are saved under one name, so the content tells them apart. The text must
+ * come back unchanged from a form, and the spaces in the hash let it wrap.
  */
-async function isOnARoll(
+function sourceOf(name: string, lines: readonly KnownVoter[]): string {
+  const plainName = name.replace(/[\s\p{C}]+/gu, ' ')
+  return `${plainName} (${digestOf(lines).match(/.{8}/g)!.join(' ')})`.trim()
+}
+
+type Kind = 'ticket' | 'credential' | 'unknown'
+
+/** Looks for a key in the exchanges that were held, then on the roll. Undefined if the network does not answer. */
+async function kindOf(
   town: Pick<Town, 'voter'>,
   { uuid, situation: { exchanges = [] } }: ElectionVisit,
   credential: Uint8Array,
-): Promise<boolean | undefined> {
+): Promise<Kind | undefined> {
   const held = exchanges.filter(({ record }) => record.phase === 'tallied')
-  for (const place of [uuid, ...held.map(({ record }) => record.draft.uuid)]) {
+  for (const place of [...held.map(({ record }) => record.draft.uuid), uuid]) {
     const { value } = await town.voter(place, credential)
-    if (value?.isOnRoll !== false) return value?.isOnRoll
+    if (value === undefined) return undefined
+    if (value.isOnRoll) return place === uuid ? 'credential' : 'ticket'
   }
-  return false
+  return 'unknown'
 }
 
 /** Reads a file of another registrar; undefined if it is something else. */

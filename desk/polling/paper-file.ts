@@ -1,4 +1,5 @@
 /** The voters on paper that a registrar has collected for an election, in `paper.json`: first those who are waiting, then those who are struck off. */
+import { createHash } from 'node:crypto'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
@@ -10,7 +11,10 @@ import type { KnownVoter } from './search.ts'
 /** The content of `paper.json`. */
 export interface PaperFile {
   readonly version: 1
-  /** Ticked off, but not struck off by this registrar. */
+  /**
+   * The lines of voters whom this registrar has not struck off. Each source keeps its own lines, and this
+   * desk is one more source, so a voter can be here several times. {@link waitingIn} has each voter once.
+   */
   readonly waiting: readonly KnownVoter[]
   /** Struck off by this registrar. */
   readonly sent: readonly KnownVoter[]
@@ -29,6 +33,7 @@ const VOTERS = z.array(
     credential: z.string(),
     code: z.string().optional(),
     source: z.string().optional(),
+    isTicket: z.boolean().optional(),
   }),
 )
 
@@ -57,24 +62,46 @@ export function tickedIn({ waiting, sent }: PaperFile): (voter: KnownVoter) => b
   return ({ credential, isTicket }) => (isTicket ? named : all).has(credential)
 }
 
-/** Adds voters who are not there yet. Names that were unclear and are found now are given in `found`. */
+/** Returns what the lines about one voter have in common. A code and a name do, unless the name has a ticket. */
+function voterKeyAmong(lines: readonly KnownVoter[]): (line: KnownVoter) => string {
+  const tickets = new Set(lines.filter(({ isTicket }) => isTicket).map(({ credential }) => credential))
+  return (line) => (tickets.has(line.credential) ? tickOf(line) : line.credential)
+}
+
+/** Returns each waiting voter once: with this desk's own line, or else with the line that came first. */
+export function waitingIn({ waiting }: PaperFile): readonly KnownVoter[] {
+  const keyOf = voterKeyAmong(waiting)
+  const voters = new Map<string, KnownVoter>()
+  for (const line of waiting)
+    if (line.source === undefined || !voters.has(keyOf(line))) voters.set(keyOf(line), line)
+  return [...voters.values()]
+}
+
+/** Returns the files of other registrars that name a waiting voter whom this desk has not ticked off itself. */
+export function sourcesIn({ waiting }: PaperFile): readonly string[] {
+  const keyOf = voterKeyAmong(waiting)
+  const own = new Set(waiting.filter(({ source }) => source === undefined).map(keyOf))
+  return [...new Set(waiting.flatMap((line) => (own.has(keyOf(line)) ? [] : (line.source ?? []))))]
+}
+
+/** Identifies lines by their whole SHA-256. Another registrar chooses them, and could match a short hash. */
+export function digestOf(lines: readonly KnownVoter[]): string {
+  return createHash('sha256').update(JSON.stringify(lines)).digest('hex')
+}
+
+/** Adds lines that their sources do not have yet. `found` has the unclear names that are now clear. */
 export function ticked(
   file: PaperFile,
   voters: readonly KnownVoter[],
   found: readonly string[] = [],
 ): PaperFile {
-  const isTicked = tickedIn(file)
-  const once = new Map(voters.map((voter) => [tickOf(voter), stored(voter)]))
-  const added = [...once.values()].filter((voter) => !isTicked(voter))
-  // A tick of this desk replaces an imported one, so that it stays if the clerk takes back that file.
-  const kept = file.waiting.map((voter) => {
-    const named = once.get(voter.credential)
-    const again = once.get(tickOf(voter)) ?? (named?.isTicket ? undefined : named)
-    return again !== undefined && again.source === undefined ? again : voter
-  })
+  const keyOf = voterKeyAmong([...file.sent, ...voters])
+  const struck = new Set(file.sent.map(keyOf))
+  const added = voters.filter((voter) => !struck.has(keyOf(voter))).map(stored)
+  const lines = new Map([...file.waiting, ...added].map((line) => [`${tickOf(line)} ${line.source}`, line]))
   return {
     ...file,
-    waiting: [...kept, ...added],
+    waiting: [...lines.values()],
     unclear: file.unclear.filter((name) => !found.includes(name)),
   }
 }
@@ -91,23 +118,20 @@ function stored({ name, about, credential, code, source, isTicket }: KnownVoter)
   }
 }
 
-/** Takes back ticks ({@link tickOf}). This is possible until the voters are struck off. */
+/** Takes back ticks ({@link tickOf}) from all sources. This is possible until the voters are struck off. */
 export function unticked(file: PaperFile, ticks: readonly string[]): PaperFile {
-  const gone = new Set(ticks)
-  return { ...file, waiting: file.waiting.filter((voter) => !gone.has(tickOf(voter))) }
+  const keyOf = voterKeyAmong(file.waiting)
+  const chosen = new Set(ticks)
+  const gone = new Set(file.waiting.filter((line) => chosen.has(tickOf(line))).map(keyOf))
+  return { ...file, waiting: file.waiting.filter((line) => !gone.has(keyOf(line))) }
 }
 
-/** Takes back the ticks that came from one file of another registrar. */
+/** Takes back one file of another registrar. The voters whom other sources name stay. */
 export function withoutSource(file: PaperFile, source: string): PaperFile {
   return { ...file, waiting: file.waiting.filter((voter) => voter.source !== source) }
 }
 
 /** Notes that these voters are struck off. */
 export function struckOff(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
-  const done = new Set(voters.map(tickOf))
-  return {
-    ...file,
-    waiting: file.waiting.filter((voter) => !done.has(tickOf(voter))),
-    sent: [...file.sent, ...file.waiting.filter((voter) => done.has(tickOf(voter)))],
-  }
+  return { ...unticked(file, voters.map(tickOf)), sent: [...file.sent, ...voters] }
 }

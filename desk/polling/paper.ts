@@ -23,6 +23,7 @@ import {
   tickedIn,
   tickOf,
   unticked,
+  waitingIn,
   withoutSource,
 } from './paper-file.ts'
 import { bringHtml, previewScreen, takeList } from './paper-list.ts'
@@ -113,7 +114,7 @@ ${
 }
 ${people === undefined || record.draft.registrars.length > 1 ? takeOverHtml(visit, uuid, mistakes) : undefined}
 ${paperCodesLink(visit, uuid)}
-${waitingHtml(visit, uuid, file, people)}${sourcesHtml(visit, uuid, file.waiting)}
+${waitingHtml(visit, uuid, file, people)}${sourcesHtml(visit, uuid, file)}
 ${othersHtml(visit, election, record, file)}`,
   }
 }
@@ -165,10 +166,12 @@ function namedButton(text: string, label: string, does: string): Html {
 function waitingHtml(
   { texts }: Visit,
   uuid: string,
-  { waiting, sent }: PaperFile,
+  file: PaperFile,
   people: readonly RegisteredVoter[] | undefined,
 ): Html {
   const t = texts.paper
+  const { sent } = file
+  const waiting = waitingIn(file)
   const latest = waiting.slice(-LATEST).toReversed()
   const unchecked = uncheckedAmong(latest, people)
   const rows = latest.map((voter) => {
@@ -248,7 +251,7 @@ async function find(
   const file = await paperFileOf(folder).read()
   const isTicked = tickedIn(file)
   // A tick from another registrar's file goes when that file is taken back, so the clerk can add this desk's own.
-  const sources = new Map(file.waiting.map((voter) => [tickOf(voter), voter.source]))
+  const sources = new Map(waitingIn(file).map((voter) => [tickOf(voter), voter.source]))
   const rows = found.slice(0, FOUND_MAX).map((voter) => {
     if (!isTicked(voter)) return html`<li>${voterButton(voter)}</li>`
     const mark = html`<strong>${t.isTicked}</strong>`

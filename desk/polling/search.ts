@@ -18,7 +18,7 @@ export interface KnownVoter {
   /** The file of another registrar from which the voter was imported. Undefined if this desk ticked the voter off. */
   readonly source?: string | undefined
   /** Whether `credential` is a ticket from the register of an exchange. A code never stands for a ticket. */
-  readonly isTicket?: boolean
+  readonly isTicket?: boolean | undefined
 }
 
 /** A voter in the register of this desk. */

@@ -8,7 +8,6 @@ import { requireAllStruck, strikePaperVoters } from '../../office/voters/strike.
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
-import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, choices, form, hidden, passphraseField } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
@@ -17,7 +16,7 @@ import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import type { Texts } from '../texts/en.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
-import { paperFileOf, struckOff, tickOf, unticked } from './paper-file.ts'
+import { digestOf, paperFileOf, struckOff, waitingIn } from './paper-file.ts'
 import { paperPeopleOf } from './people.ts'
 
 export const strikePage: Page = {
@@ -30,11 +29,13 @@ async function checking(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const { texts } = visit
   const { uuid, folder, situation } = election
   const t = texts.paper
-  const { waiting, unclear } = await paperFileOf(folder).read()
+  const file = await paperFileOf(folder).read()
+  const { unclear } = file
+  const waiting = waitingIn(file)
   const back = linkTo('paper', { election: uuid })
   if (waiting.length === 0 || !isStrikeable(situation)) return { goTo: back }
   const unchecked = new Set(uncheckedAmong(waiting, await paperPeopleOf(election)))
-  const state = html`${hidden('election', uuid)}${hidden('seen', versionOf(waiting))}`
+  const state = html`${hidden('election', uuid)}${hidden('seen', digestOf(waiting))}`
   const trust = unchecked.size === 0 ? undefined : trustHtml(texts, mistakes)
   const fields = html`${state}${trust}${passphraseField(texts, 'registrar', mistakes)}
 ${actions(button(t.strike(waiting.length)))}`
@@ -79,14 +80,19 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   if (election === undefined) return unknownElection(visit)
   const { uuid, folder, situation } = election
   const paper = paperFileOf(folder)
-  const { waiting } = await paper.read()
+  const waiting = waitingIn(await paper.read())
   const place = linkTo('strike', { election: uuid })
   if (waiting.length === 0 || !isStrikeable(situation)) return { goTo: place }
-  if (versionOf(waiting) !== sent.text('seen')) return checking(visit, election, { '': texts.paper.changed })
+  if (digestOf(waiting) !== sent.text('seen')) return checking(visit, election, { '': texts.paper.changed })
   const trust = sent.text('trust')
-  const unchecked = uncheckedAmong(waiting, await paperPeopleOf(election)).map(tickOf)
+  const people = await paperPeopleOf(election)
+  const unchecked = uncheckedAmong(waiting, people)
   if (unchecked.length > 0 && trust === 'no') {
-    await paper.change((before) => unticked(before, unchecked))
+    // Another source can have a checked line for the same voter, and that line stays.
+    await paper.change((before) => {
+      const gone = new Set(uncheckedAmong(before.waiting, people))
+      return { ...before, waiting: before.waiting.filter((line) => !gone.has(line)) }
+    })
     return { goTo: place }
   }
   if (unchecked.length > 0 && trust !== 'yes')

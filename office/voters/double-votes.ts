@@ -9,9 +9,14 @@ import type { PaperVoter } from './paper-voters.ts'
 /** Voters that are asked about at once: few enough for one node. */
 const AT_ONCE = 8
 
+export interface StruckKeys {
+  readonly credentials: ReadonlySet<string>
+  readonly tickets: ReadonlySet<string>
+}
+
 /** Returns the credentials and tickets, in hexadecimal, that enough registrars have named to strike them off. */
-export async function struckKeys(client: Client, uuid: string): Promise<ReadonlySet<string>> {
-  const struck = new Set(orFail(await client.struckOff(uuid)))
+export async function struckKeys(client: Client, uuid: string): Promise<StruckKeys> {
+  const struck = { credentials: new Set(orFail(await client.struckOff(uuid))), tickets: new Set<string>() }
   if (orFail(await client.election(uuid)).record.tickets === undefined) return struck
   const { read, acts } = orFail(await client.records(uuid))
   const strikers = new Map<string, Set<string>>()
@@ -24,14 +29,14 @@ export async function struckKeys(client: Client, uuid: string): Promise<Readonly
       strikers.set(ticket, (strikers.get(ticket) ?? new Set()).add(toHex(list.registrar)))
   }
   for (const [ticket, { size }] of strikers)
-    if (size >= read.record.draft.registrarThreshold) struck.add(ticket)
+    if (size >= read.record.draft.registrarThreshold) struck.tickets.add(ticket)
   return struck
 }
 
 /** Returns those of the voters whose electronic ballot counts. Fails if only their tickets are known, because then nobody can tell. */
 export function votedTwice(
   uuid: string,
-  voters: readonly PaperVoter[],
+  voters: readonly (PaperVoter & { readonly isTicket?: boolean | undefined })[],
   options: NetworkOptions,
   desk: Desk,
 ): Promise<readonly PaperVoter[]> {
@@ -42,7 +47,7 @@ export function votedTwice(
       const some = voters.slice(from, from + AT_ONCE)
       const standings = await Promise.all(some.map(({ credential }) => client.voter(uuid, credential)))
       const found = standings.map(orFail)
-      const stranger = some.find((_, i) => !found[i]!.isOnRoll)
+      const stranger = some.find(({ isTicket }, i) => isTicket || !found[i]!.isOnRoll)
       if (stranger !== undefined)
         throw new OfficeError(
           'credential-unknown',

@@ -49,7 +49,7 @@ describe('the simulator', function () {
   })
 
   it('violates nothing where validators join, leave and rotate keys', async () => {
-    const { code, stdout } = await command('--profile', 'membership', '--seeds', '3', '--jobs', '1', '--json')
+    const { code, stdout } = await command('--profile', 'membership', '--seeds', '4', '--jobs', '1', '--json')
     const { failures, changes } = JSON.parse(stdout) as Report
     assert.deepEqual(failures, [])
     assert.equal(code, 0)

@@ -17,7 +17,9 @@ import { BROKEN_FRAME_POINTS, GOSSIP_CHECK_MS, REJECTED_MESSAGE_POINTS } from '.
 import { Membership } from './membership.ts'
 import { protocolId } from './names.ts'
 import { watchPeers } from './pings.ts'
+import type { Holder } from './places.ts'
 import { ask, serve } from './request-response.ts'
+import { hostOf } from './room.ts'
 import { createScores, type Scores } from './scores.ts'
 import { monotonic, protocolLimits } from './tuning.ts'
 import {
@@ -220,12 +222,14 @@ class Libp2pHost implements Libp2pTransport {
         id,
         async (stream, connection) => {
           const from = connection.remotePeer.toString()
-          let isAdmitted = false
+          const displaced = new AbortController()
+          const host = hostOf(connection.remoteAddr)
+          const holder: Holder = { host, end: (reason) => displaced.abort(reason) }
           // A request takes its place only when it has arrived, because its sender decides how long that takes.
           const admit: RequestHandler = (_, request, ended) => {
-            isAdmitted = admission.enter(from)
+            const isAdmitted = admission.enter(from, holder)
             return inTurns(
-              () => (isAdmitted ? handler : refuseBusy)(from, request, ended),
+              () => (isAdmitted ? handler : refuseBusy)(from, request, ended, host),
               () => this.takeTurn(from, 'requests', ended),
             )
           }
@@ -236,11 +240,12 @@ class Libp2pHost implements Libp2pTransport {
               handler: admit,
               limits,
               signal,
+              displaced: displaced.signal,
               onFailure: (error) => this.#log('request failed', { protocol, reason: String(error) }),
               onBroken: (error) => this.penalise(from, BROKEN_FRAME_POINTS, error.message),
             })
           } finally {
-            if (isAdmitted) admission.leave(from)
+            admission.leave(from, holder)
           }
         },
         // Requests above `streamsPerPeer` are answered with "busy". Above twice that number, libp2p resets the stream.

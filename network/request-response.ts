@@ -72,6 +72,8 @@ export interface Served {
   readonly limits: ProtocolLimits
   /** Aborted when the host stops. */
   readonly signal: AbortSignal
+  /** Aborted when the request loses its place. */
+  readonly displaced?: AbortSignal
   /** Called if the handler fails, which is our own fault. */
   readonly onFailure: (error: unknown) => void
   /** Called if the peer's request is malformed or exceeds a limit. */
@@ -81,7 +83,7 @@ export interface Served {
 /** Answers the request on an inbound stream. Never rejects. */
 export async function serve(stream: Stream, served: Served): Promise<void> {
   const { from, handler, limits } = served
-  const deadline = createDeadline(limits.idleMs, 'request', served.signal)
+  const deadline = createDeadline(limits.idleMs, 'request', served.signal, served.displaced)
   const { signal } = deadline
   const onClose = (): void => deadline.end(new NetworkError('aborted', 'the peer cancelled the request'))
   stream.addEventListener('close', onClose)

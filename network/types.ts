@@ -49,6 +49,8 @@ export type RequestHandler = (
   from: PeerName,
   request: Uint8Array,
   signal: AbortSignal,
+  /** The host of the asking peer, if a host can have many names. */
+  host?: string,
 ) => AsyncIterable<Uint8Array>
 
 /** The connection to other peers. `publish` may reach nobody, and a request may fail with a `NetworkError`. Each call has limits (`limits.ts`). */

@@ -2,7 +2,7 @@
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
-import { hostOfIp } from '../network/index.ts'
+import { hostOfIp, shareSockets } from '../network/index.ts'
 import type { Certificate } from './certificate.ts'
 import { WebError } from './error.ts'
 import {
@@ -63,7 +63,7 @@ export async function listen(
     certificate &&
     createTlsServer({ ...limits, ...pemOf(certificate), handshakeTimeout: HEADERS_TIMEOUT_MS }, inOrder)
   const server: Server = tls ?? createServer(limits, inOrder)
-  server.maxConnections = MAX_CONNECTIONS
+  shareSockets(server, MAX_CONNECTIONS)
   server.timeout = limits.silenceMs
   const connections = countConnections(server)
   await new Promise<void>((resolve, reject) => {

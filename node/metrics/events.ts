@@ -171,10 +171,10 @@ export function meteredTransport(transport: Transport, instruments: Instruments)
       saidBytes.inc({ topic }, payload.length)
     },
     handle: (protocol, handler) =>
-      transport.handle(protocol, async function* (from, request, signal) {
+      transport.handle(protocol, async function* (...request) {
         let outcome = 'done'
         try {
-          yield* handler(from, request, signal)
+          yield* handler(...request)
         } catch (error) {
           outcome = error instanceof NetworkError ? 'refused' : 'failed'
           throw error

@@ -11,7 +11,7 @@ import {
   encodeElectionProof,
   proveElection,
 } from '../../ledger/index.ts'
-import { decodeUuid, NetworkError } from '../../network/index.ts'
+import { decodeUuid, displace, type Holder, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Clock } from '../clock.ts'
 import {
@@ -28,27 +28,38 @@ export interface ArchiveSource extends AnswerSource {
 }
 
 /** Answers a request for an archive: first the proof that certifies it, then its bytes. */
-export type ArchiveAnswers = (request: Uint8Array, signal: AbortSignal) => AsyncGenerator<Uint8Array>
+export type ArchiveAnswers = (
+  request: Uint8Array,
+  signal: AbortSignal,
+  host?: string,
+) => AsyncGenerator<Uint8Array>
 
-/** Serves at most MAX_ARCHIVES_AT_ONCE archives at the same time. Other readers are told to come again. */
+/** Serves at most MAX_ARCHIVES_AT_ONCE archives at once. Hosts share the places; others come again. */
 export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
   const { clock } = source
-  let readers = 0
+  const readers = new Set<Holder>()
   let refusedAt = Number.NEGATIVE_INFINITY
   const isWanted = (): boolean => clock.monotonic() - refusedAt < ARCHIVE_PATIENCE_MS
-  return async function* (request, signal) {
+  return async function* (request, signal, host = '') {
     const uuid = accepted(decodeUuid(request))
-    if (readers >= MAX_ARCHIVES_AT_ONCE) {
-      refusedAt = clock.monotonic()
-      throw new NetworkError('refused', 'busy: too many others are reading archives, try again later')
+    if (readers.size >= MAX_ARCHIVES_AT_ONCE) {
+      const freed = displace(readers, host)
+      if (freed === undefined) {
+        refusedAt = clock.monotonic()
+        throw new NetworkError('refused', 'busy: too many others are reading archives, try again later')
+      }
+      readers.delete(freed)
     }
-    readers++
+    const displaced = new AbortController()
+    const reader: Holder = { host, end: (reason) => displaced.abort(reason) }
+    readers.add(reader)
     try {
       let [taken, waitedMs] = [0, 0]
       for await (const piece of openArchive(source, uuid)) {
         if (signal.aborted) return
         const offeredAt = clock.monotonic()
         yield piece
+        displaced.signal.throwIfAborted()
         await clock.pause()
         waitedMs += clock.monotonic() - offeredAt
         taken += piece.length
@@ -57,7 +68,7 @@ export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
           throw new NetworkError('refused', 'busy: others are waiting, and this archive is read too slowly')
       }
     } finally {
-      readers--
+      readers.delete(reader)
     }
   }
 }

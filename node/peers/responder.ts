@@ -52,7 +52,7 @@ export function answerRequests(dependencies: ResponderDependencies): void {
   serveChain(dependencies)
   serveNode(dependencies)
   const archive = createArchiveAnswers(dependencies)
-  transport.handle('archive', (_from, request, signal) => archive(request, signal))
+  transport.handle('archive', (from, request, signal, host = from) => archive(request, signal, host))
   transport.handle('left-out', (_from, request, signal) => leftOutAnswer(request, dependencies, signal))
   transport.handle('light', (_from, request) =>
     lightAnswer(accepted(decodeLightRequest(request)), dependencies),

@@ -17,7 +17,7 @@ interface Served {
   readonly uuid: string
   /** Blocks that were read for archives. */
   readonly read: number[]
-  readonly ask: (signal?: AbortSignal) => AsyncGenerator<Uint8Array>
+  readonly ask: (signal?: AbortSignal, host?: string) => AsyncGenerator<Uint8Array>
 }
 
 /** A node that serves an open election with some blocks of ballots. */
@@ -38,8 +38,8 @@ async function aServedElection(blocks = BLOCKS): Promise<Served> {
   const transport = { handle: (protocol: string, handler: RequestHandler) => handlers.set(protocol, handler) }
   const source = { ...on, ballots: createBallotArchive(store), transport }
   answerRequests(source as unknown as ResponderDependencies)
-  const ask: Served['ask'] = (signal = new AbortController().signal) =>
-    handlers.get('archive')!('a reader', encodeUuid(uuid), signal) as AsyncGenerator<Uint8Array>
+  const ask: Served['ask'] = (signal = new AbortController().signal, host = undefined) =>
+    handlers.get('archive')!('a reader', encodeUuid(uuid), signal, host) as AsyncGenerator<Uint8Array>
   return { on, uuid, read, ask }
 }
 
@@ -84,6 +84,17 @@ describe('the archive that a node serves', () => {
     await assert.rejects(ask().next(), /busy: .* try again/)
     await readers[0]!.return(undefined)
     await next(ask())
+  })
+
+  it('is taken from the newest reader of a host with all places when another host asks', async () => {
+    const { ask } = await aServedElection(1)
+    const readers = Array.from({ length: MAX_ARCHIVES_AT_ONCE }, () => ask(undefined, 'stranger'))
+    for (const reader of readers) await next(reader)
+    const trustee = ask(undefined, 'trustee')
+    await next(trustee)
+    await assert.rejects(readers.at(-1)!.next(), /busy/)
+    await assert.rejects(ask(undefined, 'stranger').next(), /busy/)
+    await next(trustee)
   })
 
   it('is taken from a reader that is too slow while others wait for its place, and only then', async () => {

@@ -33,9 +33,12 @@ export type Outcome = 'done' | 'busy' | 'invalid' | 'failed'
 
 type LineName = keyof typeof QUESTION_LINES
 
-/** Questions about the chain alone: everybody gets the same answer. */
+/**
+ * Questions about the chain alone: everybody gets the same answer. `acts` is not shared, because its answer
+ * has no height. An older one would look as if this node left out an act of the client's record.
+ */
 const SHARED: ReadonlySet<Protocol> = new Set<Protocol>([
-  ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'acts', 'light'] as const),
+  ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
 ])
 const LONG: ReadonlySet<Protocol> = new Set<Protocol>(['archive', 'blocks', 'left-out', 'transactions'])
 const HEADERS = { ...ANSWER_HEADERS, 'content-type': 'application/octet-stream', 'cache-control': 'no-store' }

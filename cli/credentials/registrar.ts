@@ -74,7 +74,7 @@ export async function runCollect(
 }
 
 function filesText(election: string, roll: string, files?: IssuedFiles): readonly string[] {
-  const { credentials, letters, register } = files ?? {}
+  const { credentials, letters, register, reserveRegister } = files ?? {}
   return [
     ...(credentials === undefined
       ? []
@@ -85,6 +85,9 @@ function filesText(election: string, roll: string, files?: IssuedFiles): readonl
     ...(register === undefined
       ? []
       : [`  ${register}  CONFIDENTIAL: who has which entry of the roll; psephos roll strike needs it`]),
+    ...(reserveRegister === undefined
+      ? []
+      : [`  ${reserveRegister}  CONFIDENTIAL: the same for the exchange in reserve`]),
     `  ${roll}  public: publish it with`,
     `    psephos roll publish ${election} ${roll} --key REGISTRAR.key ...`,
   ]

@@ -15,6 +15,11 @@ const REGISTER = [
   '--register <file...>',
   'who has which credential of the roll, to compare the people: register.csv, or the entries of voters',
 ] as const
+const MISSING = [
+  '--missing <what>',
+  'with --register: accept a roll that leaves out voters who did not enrol, and name them',
+  ['omit'],
+] as const
 const COMPARING = `
 A roll has no names. With --voters alone, only the number of voters of each weight is compared. With --register, too,
 the register must have exactly the credentials of the roll, and exactly the people of your list, with their weights.
@@ -61,6 +66,7 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
     .argument('<file>', 'the roll.json to check')
     .option(...VOTERS)
     .option(...REGISTER)
+    .choice(...MISSING)
     .listOfPeople()
     .option('--election <uuid>', 'the election on the chain to compare the roll with, and its exchanges')
     .option(...WITHOUT_ABANDONED)
@@ -78,6 +84,7 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
     .argument('<file>', 'the roll.json of `credentials generate` or `collect`, or of `roll exchange`')
     .option(...VOTERS)
     .option(...REGISTER)
+    .choice(...MISSING)
     .listOfPeople()
     .option(...DESPITE_EXCHANGE)
     .option(...WITHOUT_ABANDONED)
@@ -96,6 +103,7 @@ The other registrars must then sign again.`)
     .argument('<file>', 'the same roll, as this registrar received and checked it')
     .option(...VOTERS)
     .option(...REGISTER)
+    .choice(...MISSING)
     .listOfPeople()
     .option(...DESPITE_EXCHANGE)
     .option(...WITHOUT_ABANDONED)
@@ -154,6 +162,7 @@ after the closing. Whoever is opened alone shows which credential it was, and wh
     .argument('<uuid>')
     .requiredOption('--register <file>', 'who has which credential: register.csv, or the entries of voters')
     .requiredOption('--out <file>', 'the new list, which must end in .csv or .xlsx')
+    .option('--key <file>', "a registrar's private key, to check that the roll was signed with this register")
     .explain(`
 The list has no times. Most elections must not have one, because it can be used to press people who have not voted.
 Delete it on the day that the law names.`)

@@ -1,8 +1,13 @@
 /** `psephos roll voted`. */
-import { type AttendanceOptions, writeAttendance } from '../../office/voters/attendance.ts'
+import {
+  type AttendanceOptions,
+  checkAttendanceRegister,
+  writeAttendance,
+} from '../../office/voters/attendance.ts'
 import type { Context } from '../context.ts'
 
 export async function runVoted(uuid: string, options: AttendanceOptions, context: Context): Promise<void> {
+  await checkAttendanceRegister(uuid, options, context)
   const { voters, electronic, paper } = await writeAttendance(uuid, options, context)
   context.say(
     `${electronic + paper} of ${voters} voters have voted, ${paper} of them on paper. ${options.out} lists their names. Delete this file when you no longer need it.`,

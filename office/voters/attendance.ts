@@ -3,11 +3,14 @@
  * reads it can press those who are missing, so it is never made by itself.
  */
 import type { Desk } from '../desk.ts'
+import { orFail } from '../error.ts'
 import { requireFree } from '../files.ts'
 import type { NetworkOptions } from '../network.ts'
+import { withOffice } from '../offices.ts'
 import { writeTable } from '../spreadsheet.ts'
 import { tableFormatOf } from '../table-format.ts'
 import { type Participant, readParticipation } from './participation.ts'
+import { checkRegisters } from './strike.ts'
 
 export interface AttendanceOptions extends NetworkOptions {
   /** The file that says which voter has which credential. */
@@ -36,6 +39,27 @@ export interface Attendance {
   readonly voters: number
   readonly electronic: number
   readonly paper: number
+}
+
+/** Fails if the register is not the one with which the holder of `key` signed the roll. Warns if that is not known. */
+export async function checkAttendanceRegister(
+  uuid: string,
+  { key, register, ...network }: AttendanceOptions & { readonly key?: string },
+  desk: Desk,
+): Promise<void> {
+  const advice = 'so no list was written. Give that register'
+  const isChecked =
+    key !== undefined &&
+    (await withOffice('registrar', { ...network, key, timeout: 0 }, desk, async (connection, pen) => {
+      const election = orFail(await connection.client.election(uuid))
+      const doubts = await checkRegisters(connection, election, pen, { key, register: [register] }, advice)
+      return doubts.length === 0
+    }))
+  if (!isChecked)
+    desk.warn(
+      'NOT CHECKED: whether this is the register from the time when the roll was signed. With a newer one, ' +
+        'its maker chooses who is listed. If you signed with --register, add --key.',
+    )
 }
 
 /** Writes who has voted until now into a new file that only its owner can read. */

@@ -6,7 +6,7 @@
  * registrar chooses what happens to such voters.
  */
 import { equalBytes, toHex } from '../../base/index.ts'
-import { type Enrolment, type RollEntry, verifyEnrolment } from '../../election/index.ts'
+import type { Enrolment, RollEntry } from '../../election/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
@@ -24,8 +24,7 @@ import {
   writeRoll,
 } from './credentials.ts'
 import { Directory } from './directory.ts'
-import { type EnrolmentEntry, readEnrolments } from './enrolments-file.ts'
-import { cleanName } from './names.ts'
+import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
 import { warnOfWeights } from './roll.ts'
 import type { Voter, VoterList } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
@@ -167,8 +166,7 @@ function faultOf(
   owner: string | undefined,
 ): string | undefined {
   const { name, credential } = enrolment
-  // A spreadsheet program or a web page may have changed the blanks of the name, which the proof includes.
-  if (![name, cleanName(name)].some((one) => verifyEnrolment(uuid, { ...enrolment, name: one }).ok))
+  if (!isProven(uuid, enrolment))
     return `its proof is not valid: the entry was altered, copied from another voter, or made for another election. Remove it. If "${name}" has no other entry, ask them to enrol again with --election ${uuid}`
   if (earlier !== undefined)
     return equalBytes(earlier.enrolment.credential, credential)

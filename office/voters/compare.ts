@@ -61,14 +61,22 @@ export interface ComparedPeople {
   readonly voters: readonly ComparedVoter[]
   /** Voters with the weight of an exchange who have no ticket for it. Empty for other rolls. */
   readonly withoutTicket: readonly string[]
+  /** Voters who are not on a roll that may leave people out. */
+  readonly omitted: readonly string[]
+  /** Voters whose line in the register has a number or an address that the list does not have for them. */
+  readonly aliased: readonly string[]
 }
 
-/** Compares the people, and throws if they differ. An exchange has only the voters who have enrolled for it. */
+/**
+ * Compares the people, and throws if they differ. An exchange has only the voters who have enrolled for it, and
+ * so has a roll that `mayOmit`.
+ */
 export function comparePeople(
   entries: readonly RollEntry[],
   register: readonly Registered[],
   list: readonly Voter[],
   exchange?: Exchange,
+  mayOmit = false,
 ): ComparedPeople {
   if (register.some(({ isSecret }) => isSecret))
     throw new OfficeError(
@@ -86,6 +94,7 @@ export function comparePeople(
   const strangers: string[] = []
   const reweighted: string[] = []
   const borrowers: string[] = []
+  const aliased: string[] = []
   for (const [i, person] of register.entries()) {
     const voter = find(person)
     if (voter === undefined || found.has(voter)) {
@@ -93,11 +102,14 @@ export function comparePeople(
       continue
     }
     found.set(voter, credentials[i]!)
-    if (hasBorrowedCell(person, voter, listed)) borrowers.push(labelOf(voter))
+    const aliases = aliasesOf(person, voter)
+    if (aliases.some((alias) => listed.has(nameKey(alias)))) borrowers.push(labelOf(voter))
+    if (aliases.length > 0) aliased.push(`${labelOf(voter)}: ${aliases.join(', ')}`)
     if (voter.weight !== (exchange?.weight ?? weights.get(credentials[i]!))) reweighted.push(labelOf(voter))
   }
   const absent = list.filter((voter) => !found.has(voter))
-  const missing = exchange === undefined ? absent.map(labelOf) : []
+  const omitted = exchange === undefined ? absent.map(labelOf) : []
+  const missing = mayOmit ? [] : omitted
   if (strangers.length + missing.length + reweighted.length > 0)
     throw new PeopleDiffer({ strangers, missing, reweighted })
   if (borrowers.length > 0)
@@ -110,21 +122,25 @@ export function comparePeople(
   return {
     voters: list.flatMap((voter) => (found.has(voter) ? [{ ...voter, credential: found.get(voter)! }] : [])),
     withoutTicket: absent.filter(({ weight }) => weight === exchange?.weight).map(labelOf),
+    omitted,
+    aliased,
   }
 }
 
 /** The keys of a voter's cells. A polling station can name the voter by any of them. */
-function cellsOf({ name, id = '', email = '', others = [] }: Voter): readonly string[] {
+export function cellsOf({
+  name,
+  id = '',
+  email = '',
+  others = [],
+}: Person & Pick<Voter, 'others'>): readonly string[] {
   return [name, id, email, ...others].map(nameKey).filter((key) => key !== '')
 }
 
-/** Whether the number or address in a line of a register is not the voter's own, but another voter's cell. */
-function hasBorrowedCell(
-  { id = '', email = '' }: Person,
-  voter: Voter,
-  listed: ReadonlySet<string>,
-): boolean {
-  return [id, email].map(nameKey).some((key) => listed.has(key) && !cellsOf(voter).includes(key))
+/** Returns the number and the address in a line of a register, unless they are cells of that voter. */
+function aliasesOf({ id = '', email = '' }: Person, voter: Voter): readonly string[] {
+  const own = cellsOf(voter)
+  return [id, email].filter((text) => nameKey(text) !== '' && !own.includes(nameKey(text)))
 }
 
 /** Fails unless the register has each credential of the roll once, and no other. */

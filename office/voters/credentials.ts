@@ -64,6 +64,8 @@ export interface IssuedFiles {
   readonly credentials: string
   /** The list of voters and their public credentials. */
   readonly register: string
+  /** The same for the exchange in reserve, whose tickets differ. */
+  readonly reserveRegister?: string
   /** The directory with a file for each voter; undefined if there are too many voters. */
   readonly letters?: string
 }
@@ -90,16 +92,11 @@ export async function generateCredentials(
   const table = await tableIn(options, desk)
   const { voters, isWeighted } = table
   const made = await issueWithProgress(uuid, voters, desk)
-  const files = await writeIssued(out, table, made, { ...options, linkOf })
+  const inReserve = reserve === undefined ? undefined : pointsFor(reserve, made.credentials)
+  const files = await writeIssued(out, table, made, { ...options, linkOf, inReserve })
   const roll = await writeRoll(out, entriesOf(voters, made), isWeighted)
   const reserveRoll =
-    reserve === undefined
-      ? undefined
-      : await writeRoll(
-          join(out, 'reserve'),
-          entriesOf(voters, pointsFor(reserve, made.credentials)),
-          isWeighted,
-        )
+    inReserve && (await writeRoll(join(out, 'reserve'), entriesOf(voters, inReserve), isWeighted))
   const totalWeight = voters.reduce((sum, { weight }) => sum + weight, 0n)
   return {
     ...{ voters: voters.length, totalWeight, isWeighted, roll, files },
@@ -189,7 +186,11 @@ export async function writeIssued(
     format = 'csv',
     linkOf,
     listOnly = false,
-  }: Pick<CredentialsOptions, 'format' | 'listOnly'> & { readonly linkOf?: LinkOf | undefined } = {},
+    inReserve,
+  }: Pick<CredentialsOptions, 'format' | 'listOnly'> & {
+    readonly linkOf?: LinkOf | undefined
+    readonly inReserve?: NewCredentials | undefined
+  } = {},
 ): Promise<IssuedFiles> {
   await makePrivateDirectory(directory)
   const kinds = (['id', 'email'] as const).filter((kind) => headings[kind] !== undefined)
@@ -222,11 +223,17 @@ export async function writeIssued(
       ...(voter.others ?? []),
     ],
   )
-  const register = await write('register', ['name', 'credential', ...personalHeadings], (voter, i) => [
-    ...[voter.name, toHex(pointAt(points, i))],
-    ...personal(voter),
-  ])
-  if (listOnly || voters.length > LETTERS_MAX) return { credentials: credentialsFile, register }
+  const writeRegister = (name: string, keys: Uint8Array): Promise<string> =>
+    write(name, ['name', 'credential', ...personalHeadings], (voter, i) => [
+      ...[voter.name, toHex(pointAt(keys, i))],
+      ...personal(voter),
+    ])
+  const files = {
+    credentials: credentialsFile,
+    register: await writeRegister('register', points),
+    ...(inReserve && { reserveRegister: await writeRegister('reserve-register', inReserve.points) }),
+  }
+  if (listOnly || voters.length > LETTERS_MAX) return files
   const letters = join(directory, 'voters')
   await makePrivateDirectory(letters)
   const digits = String(voters.length).length
@@ -234,7 +241,7 @@ export async function writeIssued(
     const number = String(i + 1).padStart(digits, '0')
     await writeNewFile(join(letters, `${number}-${fileName(name)}.txt`), `${credentials[i]}\n`, 0o600)
   }
-  return { credentials: credentialsFile, register, letters }
+  return { ...files, letters }
 }
 
 /** Maps one element at a time, so that the results need no memory together. */

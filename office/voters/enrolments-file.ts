@@ -13,11 +13,17 @@ import {
   refuse,
   toHex,
 } from '../../base/index.ts'
-import { type Enrolment, type EnrolmentTexts, enrolmentTexts, isCredential } from '../../election/index.ts'
+import {
+  type Enrolment,
+  type EnrolmentTexts,
+  enrolmentTexts,
+  isCredential,
+  verifyEnrolment,
+} from '../../election/index.ts'
 import { headingKey, kindOf } from '../reading/headings.ts'
 import { readList } from '../reading/read.ts'
 import { readTextBytes } from '../reading/text.ts'
-import { faultOfName } from './names.ts'
+import { cleanName, faultOfName } from './names.ts'
 import { credentialsOf, faultOfUnread } from './unread.ts'
 
 /** An entry and its place. `enrolment` is undefined if the entry is malformed. */
@@ -36,6 +42,12 @@ const TEXTS = z.looseObject({ name: z.string(), credential: z.string(), proof: z
 export function enrolmentLine(enrolment: Enrolment): string {
   const { name, credential, proof } = enrolmentTexts(enrolment)
   return csvLine([name, credential, proof])
+}
+
+/** Verifies an entry. A spreadsheet program may have changed the blanks of the name, which the proof includes. */
+export function isProven(uuid: string, enrolment: Enrolment): boolean {
+  const names = [enrolment.name, cleanName(enrolment.name)]
+  return names.some((name) => verifyEnrolment(uuid, { ...enrolment, name }).ok)
 }
 
 /** Parses the entries of a file. A malformed entry does not affect the others; text that is neither CSV nor JSON is an error. */

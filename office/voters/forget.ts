@@ -12,7 +12,12 @@ import { unreadable } from '../files.ts'
 import { LETTERS_HEAD_BYTES, LETTERS_MARK } from '../letters/page.ts'
 
 const CREDENTIALS: readonly string[] = ['credentials.csv', 'credentials.xlsx']
-const REGISTERS: readonly string[] = ['register.csv', 'register.xlsx']
+const REGISTERS: readonly string[] = [
+  'register.csv',
+  'register.xlsx',
+  'reserve-register.csv',
+  'reserve-register.xlsx',
+]
 const LOST_REGISTER =
   '  Voters who vote on paper cannot be struck off, because nobody knows which entry of the roll is theirs (--keep-register keeps register.csv).\n'
 const LOSS = `What is lost for good:

@@ -7,13 +7,14 @@ import type { Desk } from '../desk.ts'
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { PAPER_FAULTS_MAX, VOTERS_BYTES_MAX } from '../limits.ts'
-import { labelOf } from './compare.ts'
+import { cellsOf, labelOf } from './compare.ts'
 import type { Person } from './directory.ts'
 import { missingBeside } from './missing.ts'
 import { nameKey } from './names.ts'
 import { readPaperCode } from './paper-codes.ts'
 import {
   type Doubt,
+  type Enrolled,
   electorateOf,
   electorateWithMissing,
   matchPaperList,
@@ -32,12 +33,16 @@ export interface PaperVoter {
   readonly credential: Uint8Array
   /** Those in other registers: a voter has a ticket for each exchange, also for one in reserve. Absent if there are none. */
   readonly others?: readonly Uint8Array[]
-  /** How the register calls the voter, if the file does not have this name. */
+  /** How the register calls the voter, if the file does not have this name, or if that is unconfirmed. */
   readonly registered?: string
   /** Whether the file has only a public credential or a telephone code, and no register says whose it is. */
   readonly isNameless?: boolean
   /** Whether the voter showed a telephone code. That gives up a credential, never a ticket. */
   readonly isCode?: boolean
+  /** The lines of the file, if it has the voter more than once. */
+  readonly lines?: readonly number[]
+  /** Whether only files that another registrar can have made say that the line means this voter. */
+  readonly isUnconfirmed?: boolean
 }
 
 /** Options for a list of voters on paper. */
@@ -58,10 +63,14 @@ export async function readPaperVoters(
 ): Promise<readonly PaperVoter[]> {
   const { station } = options
   if (station !== undefined) {
-    const credentials = await readScans(file, { uuid, station })
+    const scans = await readScans(file, { uuid, station })
     const holderOf = holdersAmong(await readRegisters(uuid, registers))
-    const once = new Map(credentials.map((credential) => [toHex(credential), credential]))
-    return [...once.values()].map((one) => ({ ...byCredential(one, holderOf(one)), isCode: true }))
+    return eachOnce(
+      scans.map(({ line, credential }) => [
+        line,
+        { ...byCredential(credential, holderOf(credential)), isCode: true },
+      ]),
+    )
   }
   const list = await votersIn(file, options, desk)
   const people = await readRegisters(uuid, registers)
@@ -76,7 +85,7 @@ export async function readPaperVoters(
   )
   if (notes.length > 0) throw new OfficeError('voters-invalid', `${file}: ${listed(notes)}${REASONS.note}`)
   const faults: string[] = []
-  const voters = new Map<string, PaperVoter>()
+  const voters: [number, PaperVoter][] = []
   const codeFaults: string[] = []
   for (const row of rows) {
     const { line, written: voter } = row
@@ -86,19 +95,30 @@ export async function readPaperVoters(
       continue
     }
     const bare = fromHex(voter.name, CREDENTIAL_BYTES)
-    const found = bare === undefined ? personIn(row) : byCredential(bare, holderOf(bare))
+    const found = bare === undefined ? personIn(row, options) : byCredential(bare, holderOf(bare))
     if (typeof found === 'string') faults.push(`line ${line}: "${voter.name}"${found}`)
-    else voters.set(toHex(found.credential), found)
+    else voters.push([line, found])
   }
   if (codeFaults.length > 0)
     throw new OfficeError('paper-code-invalid', `${file}: ${listed(codeFaults)}; nobody was struck off`)
-  if (faults.length === 0) return [...voters.values()]
+  if (faults.length === 0) return eachOnce(voters)
   throw new OfficeError(
     'voters-unknown',
     registers.length === 0
       ? `${file} has names of voters; also give the register that says who has which credential, with --register FILE`
       : `${file}: no register has a credential for ${listed(faults)}; nobody was struck off`,
   )
+}
+
+/** Returns each voter once, with the lines of those who stand in the file more than once. */
+function eachOnce(found: readonly (readonly [line: number, voter: PaperVoter])[]): readonly PaperVoter[] {
+  const groups = new Map<string, { readonly voter: PaperVoter; readonly lines: number[] }>()
+  for (const [line, voter] of found) {
+    const key = toHex(voter.credential)
+    if (!groups.has(key)) groups.set(key, { voter, lines: [] })
+    groups.get(key)!.lines.push(line)
+  }
+  return [...groups.values()].map(({ voter, lines }) => (lines.length > 1 ? { ...voter, lines } : voter))
 }
 
 async function listedVoters(
@@ -126,19 +146,30 @@ const REASONS: Readonly<Record<Doubt, string>> = {
 }
 
 /** Returns the voter that a row names, or the reason to add to the fault. */
-function personIn(row: PaperRow<Found>): PaperVoter | string {
+function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): PaperVoter | string {
   if ('doubt' in row)
     return row.owner
       ? ` (the number or address on this line belongs to "${row.owner.name}")`
       : REASONS[row.doubt]
   const { voter: found, written: line } = row
   const isNamed = nameKey(found.name) === nameKey(line.name)
+  const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
+  // With the registrar's own list, the line must have a cell of that voter. Without it, a number that the
+  // register lacks can be that of a namesake who was left out of the list of missing voters.
+  const isUnconfirmed =
+    options.voters === undefined
+      ? found.isSecret !== true &&
+        marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key)) &&
+        hasMark(found)
+      : found.listed === undefined ||
+        !cellsOf({ ...line, others: [] }).some((key) => cellsOf(found.listed!).includes(key))
   const others = found.others.map((other) => other.credentialOf())
   return {
     name: line.name,
     credential: found.credentialOf(),
     ...(others.length > 0 && { others }),
-    ...(!isNamed && { registered: labelOf(found) }),
+    ...((!isNamed || isUnconfirmed) && { registered: labelOf(found) }),
+    ...(isUnconfirmed && { isUnconfirmed }),
   }
 }
 

@@ -3,14 +3,14 @@
  * (`credentials enrol`); each has a name and a credential per line.
  */
 import { fromHex } from '../../base/index.ts'
-import { credentialSecret, isCredential, publicCredential, verifyEnrolment } from '../../election/index.ts'
+import { credentialSecret, isCredential, publicCredential } from '../../election/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { readInput } from '../files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
 import { readTextBytes } from '../reading/text.ts'
 import { readHolders } from './credentials-file.ts'
 import type { Person } from './directory.ts'
-import { type EnrolmentEntry, readEnrolments } from './enrolments-file.ts'
+import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
 
 /** A voter in a register. */
 export interface Registered extends Person {
@@ -23,7 +23,7 @@ export interface Registered extends Person {
 /** Bytes of a public credential. */
 export const CREDENTIAL_BYTES = 32
 
-/** Reads the voters of a register in the order of the file. */
+/** Reads the voters of a register in the order of the file. `uuid` is empty if the election is not known. */
 export async function readRegister(uuid: string, file: string): Promise<readonly Registered[]> {
   const bytes = await readInput(file, CREDENTIALS_BYTES_MAX)
   const invalid = (detail: string): OfficeError => new OfficeError('register-invalid', `${file}: ${detail}`)
@@ -32,7 +32,7 @@ export async function readRegister(uuid: string, file: string): Promise<readonly
   const entries = readEnrolments(bytes)
   // A voter's file is read as `credentials collect` reads it. A second reading could find another name or key.
   const isEntry = ({ enrolment }: EnrolmentEntry): boolean =>
-    enrolment !== undefined && verifyEnrolment(uuid, enrolment).ok
+    enrolment !== undefined && (uuid === '' || isProven(uuid, enrolment))
   if (isJson || (entries.ok && isEntry(entries.value[0]!)))
     return ofFile(file, entries).map(({ place, enrolment }) => {
       if (enrolment === undefined) throw invalid(`${place}: this is not a complete entry`)

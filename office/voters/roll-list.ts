@@ -13,7 +13,13 @@ import {
   type Signer,
   splitRegisters,
 } from '../exchange/groups.ts'
-import { type ComparedVoter, compareNumbers, comparePeople, quotedNames } from './compare.ts'
+import {
+  type ComparedPeople,
+  type ComparedVoter,
+  compareNumbers,
+  comparePeople,
+  quotedNames,
+} from './compare.ts'
 import { fingerprintOf, fixRegisters } from './fixed-registers.ts'
 import { type Registered, readRegister } from './register.ts'
 import type { VoterList, VoterOptions } from './voter-list.ts'
@@ -25,6 +31,8 @@ export interface ListOptions extends VoterOptions {
   readonly voters?: string
   /** The files that say who has which credential of the roll. Without them, only numbers and weights are compared. */
   readonly register?: readonly string[]
+  /** Accepts a roll that leaves out voters of the list, and names them. */
+  readonly missing?: 'omit'
 }
 
 /** What was compared with the list of voters. */
@@ -68,6 +76,9 @@ export async function compareWithList(
   const { voters: path, listed: list, register: files = [], despiteExchange = false } = options
   if (path === undefined && files.length > 0)
     throw usageError('--register needs your own list of voters to compare it with: add --voters FILE')
+  const mayOmit = options.missing === 'omit'
+  if (mayOmit && files.length === 0)
+    throw usageError('--missing omit names the voters who are left out: add --voters FILE --register FILE')
   if (path === undefined || list === undefined) return { compared: 'nothing', people: [], registers: [] }
   if (files.length === 0) {
     compareNumbers(file, entries, path, list)
@@ -80,7 +91,8 @@ export async function compareWithList(
   const exchange = record && exchangeIn(record.draft.questions)
   const others = place === undefined ? [] : await otherExchanges(place.client, place.record)
   const { own: registers, given } = splitRegisters(all, hash, others, list)
-  const { voters: people, withoutTicket } = comparePeople(entries, registers.flat(), list, exchange)
+  const found = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
+  const people = found.voters
   const holders = exchange && {
     uuid,
     hash,
@@ -90,15 +102,32 @@ export async function compareWithList(
   }
   const groups = { others, given, list, signer, despiteExchange }
   const comparedRolls = holders === undefined ? [] : await requireOneGroupEach(holders, groups, desk)
-  if (withoutTicket.length > 0)
-    desk.warn(
-      `${withoutTicket.length} voters of this weight have no ticket for this exchange: ` +
-        `${quotedNames(withoutTicket)}. Make sure that they are in another group, or did not enrol.`,
-    )
+  warnOfGaps(found, desk)
   if (signer !== undefined && record !== undefined) {
     const fingerprints = registers.map((register) => fingerprintOf(register, signer.pen))
     await fixRegisters(signer.key, record, hash, fingerprints, desk)
     if (holders !== undefined) await noteHolders(signer, holders, comparedRolls)
   }
   return { compared: 'people', people, registers }
+}
+
+/** Says what the list of voters does not confirm. */
+function warnOfGaps({ withoutTicket, omitted, aliased }: ComparedPeople, desk: Desk): void {
+  if (withoutTicket.length > 0)
+    desk.warn(
+      `${withoutTicket.length} voters of this weight have no ticket for this exchange: ` +
+        `${quotedNames(withoutTicket)}. Make sure that they are in another group, or did not enrol.`,
+    )
+  // All are named, so that the maker of the roll cannot hide one behind the others.
+  if (omitted.length > 0)
+    desk.warn(
+      `${omitted.length} voters of your list are not on the roll: ` +
+        `${omitted.map((name) => `"${name}"`).join(', ')}. Make sure that none of them has enrolled. ` +
+        'Give --voters to psephos roll strike, too, because the register does not have them.',
+    )
+  if (aliased.length > 0)
+    desk.warn(
+      `NOT COMPARED: the register gives ${aliased.length} voters a number or an address that your list ` +
+        `does not have for them: ${quotedNames(aliased)}. Do not strike off a voter by these alone.`,
+    )
 }

@@ -15,14 +15,20 @@ const NO_CODE =
   'this is not the code of a voter. If a clerk wrote it, put it into a separate file, without --station'
 const JOINED = 'a code shares this line with other text; keep the code, on a line of its own'
 
+/** A credential that a code gives up, and the line of the code. */
+interface Scan {
+  readonly line: number
+  readonly credential: Uint8Array
+}
+
 /** Returns the credentials that the codes give up. Throws with all lines that are not valid codes. */
-export async function readScans(file: string, place: PaperPlace): Promise<readonly Uint8Array[]> {
-  const credentials: Uint8Array[] = []
+export async function readScans(file: string, place: PaperPlace): Promise<readonly Scan[]> {
+  const credentials: Scan[] = []
   const faults = new Map<string, number[]>()
   for (const { line, text } of await scansIn(file)) {
     if (text.trim() === '' || (line === 1 && isHeadingOfScans(text))) continue
     const code = codeIn(text, place)
-    if ('credential' in code) credentials.push(code.credential)
+    if ('credential' in code) credentials.push({ line, credential: code.credential })
     else if (faults.has(code.fault)) faults.get(code.fault)!.push(line)
     else faults.set(code.fault, [line])
   }

@@ -63,6 +63,12 @@ export async function strikeVoters(
   desk: Desk,
 ): Promise<Strike> {
   const voters = await readPaperVoters(uuid, file, options.register ?? [], options, desk)
+  for (const { name, registered = name, lines } of voters)
+    if (lines !== undefined)
+      desk.warn(
+        `${file}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
+          'Find out whether more than one paper ballot was handed out for this voter.',
+      )
   const strike = await strikePaperVoters(uuid, voters, file, options, desk)
   requireAllStruck(strike.struck)
   return strike
@@ -114,12 +120,20 @@ const RANKINGS =
   'No command counts both together. ' +
   'After the election, print the electronic ones (psephos print), and count them by hand with those on paper.'
 
+const STRIKE_ADVICE =
+  'so no voter was struck off. Give that register. If you know why this one differs, add --despite-register'
+
 /** Fails if a register is not the one with which this registrar signed the roll. Returns what could not be checked. */
-async function checkRegisters(
+export async function checkRegisters(
   { client }: Pick<Connection, 'client'>,
   election: CertifiedElection,
   registrar: Pen,
-  { key, register: files = [], despiteRegister = false }: StrikeOptions,
+  {
+    key,
+    register: files = [],
+    despiteRegister = false,
+  }: Pick<StrikeOptions, 'key' | 'register' | 'despiteRegister'>,
+  advice: string = STRIKE_ADVICE,
 ): Promise<readonly string[]> {
   if (files.length === 0) return []
   const { record } = election
@@ -135,17 +149,20 @@ async function checkRegisters(
     if (!fixed.has(fingerprintOf(await readRegister(record.draft.uuid, file), registrar)))
       throw new OfficeError(
         'register-differs',
-        `${file} is not the register that you compared when you signed the roll, so no voter was struck off. ` +
-          'Give that register. If you know why this one differs, add --despite-register',
+        `${file} is not the register that you compared when you signed the roll, ${advice}`,
       )
   return []
 }
+
+const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'
 
 /** Names the voters whom the file does not call by their names. */
 function namesText(voters: readonly PaperVoter[]): readonly string[] {
   const nameless = voters.filter(({ isNameless }) => isNameless).length
   return [
-    ...voters.flatMap(({ name, registered }) => (registered ? [`  "${name}" is ${registered}`] : [])),
+    ...voters.flatMap(({ name, registered, isUnconfirmed }) =>
+      registered ? [`  "${name}" is ${registered}${isUnconfirmed ? UNCONFIRMED : ''}`] : [],
+    ),
     ...(nameless === 0
       ? []
       : [

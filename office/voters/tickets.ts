@@ -3,7 +3,7 @@
  * them, and the ticket must belong to it by its hash (`groupOf`), as those of voters who log in. The same letter is valid for the exchange in reserve.
  *
  * Each exchange gets a directory with its id, which has the same files as one of `generateCredentials`, and `exchange.json`, from which letters are printed. The
- * directory of an exchange in reserve has only the roll.
+ * directory of an exchange in reserve has only the roll; its register is `reserve-register.csv` in that of the first one.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -83,9 +83,14 @@ export async function generateTickets(
     const issued = await issueTickets(exchange, reserve?.uuid, voters.length, desk)
     const directory = join(out, exchange.uuid)
     const linkOf = linksFor({ ...options, election: exchange.uuid })
-    const files = await writeIssued(directory, { ...table, voters }, issued, { ...options, linkOf })
-    const rollOf = (uuid: string): Promise<string> =>
-      writeRoll(join(out, uuid), ticketsOf(uuid, issued), false)
+    const inReserve = reserve && pointsFor(reserve.uuid, issued.credentials)
+    const files = await writeIssued(directory, { ...table, voters }, issued, {
+      ...options,
+      linkOf,
+      inReserve,
+    })
+    const rollOf = (uuid: string, tickets: NewCredentials): Promise<string> =>
+      writeRoll(join(out, uuid), ticketsOf(tickets), false)
     const draft = join(directory, 'exchange.json')
     await writeNewFile(draft, draftText(name, election, exchange), 0o644)
     made.push({
@@ -94,9 +99,9 @@ export async function generateTickets(
         voters: voters.length,
         ...files,
         draft,
-        roll: await rollOf(exchange.uuid),
+        roll: await rollOf(exchange.uuid, pointsFor(exchange.uuid, issued.credentials)),
       },
-      ...(reserve && { reserve: { election: reserve.uuid, roll: await rollOf(reserve.uuid) } }),
+      ...(reserve && { reserve: { election: reserve.uuid, roll: await rollOf(reserve.uuid, inReserve!) } }),
     })
   }
   return { election, exchanges: made }
@@ -135,9 +140,9 @@ function issueTickets(
 }
 
 /** All voters of an exchange have the same weight, which their credentials get later. */
-function ticketsOf(uuid: string, { credentials }: NewCredentials): readonly RollEntry[] {
-  const voters = credentials.map(() => ({ name: '', weight: 1n }))
-  return entriesOf(voters, pointsFor(uuid, credentials))
+function ticketsOf(tickets: NewCredentials): readonly RollEntry[] {
+  const voters = tickets.credentials.map(() => ({ name: '', weight: 1n }))
+  return entriesOf(voters, tickets)
 }
 
 /** Voters are dealt to all groups of their weight, so those of a group without an exchange would get no letter. */

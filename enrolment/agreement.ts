@@ -3,7 +3,7 @@ import type { JWK } from 'jose'
 import { calendarTime } from '../base/index.ts'
 import { OfficeError } from '../office/error.ts'
 import type { EvidenceHead } from './evidence.ts'
-import { DESK_NOTES_MAX } from './limits.ts'
+import { DESK_NOTES_MAX, FILE_KEYS_MAX } from './limits.ts'
 import { quoted } from './names.ts'
 import { termsText } from './terms.ts'
 import { keyId, ProviderKeys } from './token.ts'
@@ -59,7 +59,9 @@ export function commonKeys(heads: readonly EvidenceHead[]): {
   readonly keys: readonly JWK[]
   readonly faults: readonly HeadFault[]
 } {
-  const own = heads.map(({ providerKeys }) => new ProviderKeys(providerKeys.filter(isWellFormed)).all)
+  const own = heads.map(
+    ({ providerKeys }) => new ProviderKeys(providerKeys.slice(0, FILE_KEYS_MAX).filter(isWellFormed)).all,
+  )
   const copies = new Map<string, JWK[]>()
   for (const key of own.flat()) copies.set(keyId(key), [...(copies.get(keyId(key)) ?? []), key])
   const isCommon = (same: readonly JWK[]): boolean => 2 * same.length > heads.length

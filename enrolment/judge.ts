@@ -1,19 +1,22 @@
 /** Verifies the entries in the desks' files. An entry that several files have is verified once. */
 import { createHash } from 'node:crypto'
+import type { Entry } from '../client/index.ts'
 import { type EntryCheck, type Identified, readEntry } from './entry.ts'
-import { PERSON_ENTRIES_MAX } from './limits.ts'
+import { PERSON_ENTRIES_MAX, STRANGERS_MAX } from './limits.ts'
 import type { Listed } from './people.ts'
 import type { Found } from './standing.ts'
+import { unverifiedClaims } from './token.ts'
 
 /** An entry, or why it does not count. */
 export type Verdict = Found | string
 
 const TOO_MANY = `the file has more than ${PERSON_ENTRIES_MAX} entries of one person`
+const STRANGERS = `the file has more than ${STRANGERS_MAX} entries that fit no single person on the list`
 
 export class Judge {
   readonly #check: EntryCheck
-  /** By the hashes of the entries. An entry without a valid log-in has no person. */
-  readonly #known = new Map<string, { readonly person?: Listed; readonly verdict: Verdict }>()
+  /** By the hashes of the entries. */
+  readonly #known = new Map<string, Verdict>()
 
   constructor(check: EntryCheck) {
     this.#check = check
@@ -21,37 +24,42 @@ export class Judge {
 
   /** The valid entries of all files so far. */
   get valid(): readonly Found[] {
-    return [...this.#known.values()].map(({ verdict }) => verdict).filter((one) => typeof one !== 'string')
+    return [...this.#known.values()].filter((one) => typeof one !== 'string')
   }
 
-  /** Returns a function that judges the entries of one file. Its verdicts do not depend on other files. */
+  /**
+   * Returns a function that judges the entries of one file. Its verdicts do not depend on other files.
+   *
+   * An entry is charged to the person whom its token names, before anything is verified. A limit on false signatures
+   * would hit an honest file with a key of the provider that most desks lack.
+   */
   forFile(): (value: unknown) => Promise<Verdict> {
-    const counts = new Map<Listed, number>()
-    const hasRoom = (person: Listed): boolean => {
+    const counts = new Map<Listed | undefined, number>()
+    return async (value) => {
+      const entry = readEntry(value)
+      if (!entry.ok) return entry.error.detail
+      const named = this.#check.people.find(unverifiedClaims(entry.value.token))
+      const person = named === 'several' ? undefined : named
       const count = (counts.get(person) ?? 0) + 1
       counts.set(person, count)
-      return count <= PERSON_ENTRIES_MAX
+      if (person === undefined && count > STRANGERS_MAX) return STRANGERS
+      if (person !== undefined && count > PERSON_ENTRIES_MAX) return TOO_MANY
+      return this.#judge(entry.value, person)
     }
-    return (value) => this.#judge(value, hasRoom)
   }
 
-  async #judge(value: unknown, hasRoom: (person: Listed) => boolean): Promise<Verdict> {
-    const entry = readEntry(value)
-    if (!entry.ok) return entry.error.detail
-    const id = createHash('sha256').update(JSON.stringify(entry.value)).digest('base64')
-    const known = this.#known.get(id)
-    if (known !== undefined)
-      return known.person === undefined || hasRoom(known.person) ? known.verdict : TOO_MANY
-    const identified = await this.#check.identify(entry.value)
-    if (!identified.ok) {
-      this.#known.set(id, { verdict: identified.error.detail })
-      return identified.error.detail
-    }
-    const { person } = identified.value
-    if (!hasRoom(person)) return TOO_MANY
-    const verdict = this.#withTickets(identified.value)
-    this.#known.set(id, { person, verdict })
+  async #judge(entry: Entry, charged: Listed | undefined): Promise<Verdict> {
+    const id = createHash('sha256').update(JSON.stringify(entry)).digest('base64')
+    const verdict = this.#known.get(id) ?? (await this.#verify(entry, charged))
+    this.#known.set(id, verdict)
     return verdict
+  }
+
+  async #verify(entry: Entry, charged: Listed | undefined): Promise<Verdict> {
+    const identified = await this.#check.identify(entry)
+    if (!identified.ok) return identified.error.detail
+    if (identified.value.person !== charged) return 'the token can be read in two ways'
+    return this.#withTickets(identified.value)
   }
 
   #withTickets(identified: Identified): Verdict {

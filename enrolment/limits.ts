@@ -73,6 +73,15 @@ export const MALFORMED_LINES_MAX = 1_000
  * changed. A cheating one can make any number from one log-in, and each needs proofs to be verified.
  */
 export const PERSON_ENTRIES_MAX = 8
+/** Maximum number of entries in one file that are verified although they name no person on the list. None counts. */
+export const STRANGERS_MAX = 1_000
+/** Maximum number of the provider's keys that count in one file: a new one every hour, for over a year. */
+export const FILE_KEYS_MAX = 10_000
+/**
+ * Maximum number of keys that are tried for a token if there is only one file, whose desk then chooses all keys. A
+ * provider with several keys names the right one in each token.
+ */
+export const LONE_FILE_TRIES_MAX = 16
 /** Maximum number of notes of one kind about a desk's file. A cheating desk could cause one with each line. */
 export const DESK_NOTES_MAX = 10
 /** Maximum length of a text from a desk's file in a report. */

@@ -12,7 +12,7 @@ import { type Count, countsOf, heldIn, type Source } from './counts.ts'
 import { EntryCheck } from './entry.ts'
 import { type EvidenceHead, readEntries, readHead } from './evidence.ts'
 import { Judge } from './judge.ts'
-import { DESK_NOTES_MAX } from './limits.ts'
+import { DESK_NOTES_MAX, LONE_FILE_TRIES_MAX } from './limits.ts'
 import { quoted, withAgreedNames } from './names.ts'
 import { capGroups } from './overfull.ts'
 import { type Listed, missingColumn, People } from './people.ts'
@@ -111,7 +111,8 @@ export async function mergeChoices(
       `the list of voters has no column "${quoted(missing)}", which the desks compare with log-ins`,
     )
   const people = new People(voters, terms.person, terms.assignsAddresses)
-  const judge = new Judge(new EntryCheck(terms, people, new ProviderKeys(keys)))
+  const provider = new ProviderKeys(keys, files.length === 1 ? LONE_FILE_TRIES_MAX : undefined)
+  const judge = new Judge(new EntryCheck(terms, people, provider))
   const faults: MergeFault[] = [...differing, ...unknownKeys]
   let done = 0
   for (const [file, { path }] of files.entries()) {

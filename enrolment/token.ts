@@ -3,7 +3,7 @@
  * that desks have seen at the provider. Only signatures with public keys count, because other registrars must be able to verify them.
  */
 import { createHash } from 'node:crypto'
-import { compactVerify, decodeProtectedHeader, importJWK, type JWK } from 'jose'
+import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
 import { fromUtf8, ok, type Refusal, type Result, refuse } from '../base/index.ts'
 import { CLOCK_SKEW_S, FRESH_S, TOKEN_LENGTH_MAX } from './limits.ts'
 import type { Claims } from './people.ts'
@@ -38,8 +38,11 @@ type Imported = Awaited<ReturnType<typeof importJWK>>
 export class ProviderKeys {
   readonly #keys = new Map<string, JWK>()
   readonly #imported = new Map<string, Promise<Imported>>()
+  readonly #triesMax: number
 
-  constructor(keys: Iterable<JWK> = []) {
+  /** `triesMax` is the maximum number of keys that are tried for one token. */
+  constructor(keys: Iterable<JWK> = [], triesMax: number = Number.POSITIVE_INFINITY) {
+    this.#triesMax = triesMax
     for (const key of keys) this.add(key)
   }
 
@@ -65,8 +68,10 @@ export class ProviderKeys {
   async verify(token: string): Promise<Claims | undefined> {
     const header = headerOf(token)
     if (header === undefined || !ALGORITHMS.includes(header.alg)) return undefined
+    let tries = 0
     for (const [id, key] of this.#keys) {
       if (header.kid !== undefined && key.kid !== undefined && key.kid !== header.kid) continue
+      if (++tries > this.#triesMax) break
       const imported = `${id} ${header.alg}`
       if (!this.#imported.has(imported)) this.#imported.set(imported, importJWK(key, header.alg))
       try {
@@ -88,6 +93,15 @@ export function keyId({ kty, n, e, crv, x, y }: JWK): string {
   return createHash('sha256')
     .update(JSON.stringify([kty, n, e, crv, x, y]))
     .digest('hex')
+}
+
+/** Returns what a token says, without verifying it; nothing if it cannot be read. */
+export function unverifiedClaims(token: string): Claims {
+  try {
+    return decodeJwt(token)
+  } catch {
+    return {}
+  }
 }
 
 function headerOf(token: string): { readonly alg: string; readonly kid?: string } | undefined {

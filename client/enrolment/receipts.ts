@@ -69,8 +69,10 @@ export function registrarsIn(receipts: readonly DeskReceipt[]): number {
 /**
  * Returns the refusals that leave an entry with a majority in doubt after a log-in at `desk`. That desk can have got a
  * second log-in for an entry of its own, and can be "most desks" together with a desk that refused the voter's entry.
- * So refusals matter only if the majority depends on the receipt of that desk. If some addresses came from a desk, give
- * the voter's own as `named`: only these count as other desks, because a desk can name itself under a second address.
+ * So refusals matter if the majority depends on the receipt of that desk. It also matters if that desk says that it
+ * holds another entry of the person: one from an earlier log-in at a cheating desk can arrive just before the voter's.
+ * If some addresses came from a desk, give the voter's own as `named`: only these count as other desks, because a desk
+ * can name itself under a second address.
  */
 export function doubtsIn(
   { receipts, refusals, needed }: HandedIn,
@@ -79,8 +81,12 @@ export function doubtsIn(
 ): readonly DeskFailure[] {
   const isNamed = (address: string): boolean => named?.some((one) => webAddress(one) === address) ?? true
   const others = receipts.filter((one) => isNamed(one.desk) && deskAddress(one.desk) !== deskAddress(desk))
-  return registrarsIn(others) >= needed ? [] : refusals.filter(({ code }) => code !== 'unreachable')
+  if (registrarsIn(others) < needed) return refusals.filter(({ code }) => code !== 'unreachable')
+  return refusals.filter((one) => OTHER_ENTRY.has(one.code) && webAddress(one.desk) === deskAddress(desk))
 }
+
+/** Refusals of a desk that holds another entry of the person. */
+const OTHER_ENTRY: ReadonlySet<DeskFailure['code']> = new Set(['log-in-used', 'newer-entry'])
 
 /** Verifies a signature that is in hexadecimal, as is the key. False if one of them has another form. */
 export function isSigned(message: Uint8Array, signature: string, publicKey: string): boolean {

@@ -99,17 +99,36 @@ async function look(state: State): Promise<void> {
   news(state)
 }
 
-/** Takes up a key that has too few receipts, if it is on the roll all the same. */
+/**
+ * Takes up the latest key if it is on the roll, although it has too few receipts. If it is not, looks for an earlier
+ * key that is. On a shared device that can be another person's, so only the voter can take it up.
+ */
 export async function findUnconfirmed(state: State): Promise<void> {
   const key = keyOf(state)
-  if (key === undefined || (isEnrolled(key) && key.unconfirmed === undefined)) return
-  for (const one of sentKeys(key)) {
-    const tried = { ...key, ...one, unconfirmed: undefined, isFound: true }
-    const status = await statusOf(state, tried).catch(() => undefined)
-    // On a shared device, an earlier key can be another person's.
-    if (status === undefined && isEnrolled(key)) return
-    if (status?.isOnRoll === true) return void state.keys.keep(tried)
+  if (key === undefined) return
+  const earlier = earlierKeys(key)
+  if (isEnrolled(key) && earlier.length === 0) return
+  const isOnRoll = async (one: Key): Promise<boolean | undefined> =>
+    (await statusOf(state, one).catch(() => undefined))?.isOnRoll
+  const isLatestOnRoll = key.isSpent === false ? false : await isOnRoll(key)
+  if (isLatestOnRoll === undefined) return
+  if (isLatestOnRoll) {
+    const own = key.unconfirmed?.find(({ code }) => code === key.code)
+    return void state.keys.keep({ ...key, ...own, unconfirmed: undefined, isFound: true })
   }
+  for (const one of earlier)
+    if (await isOnRoll(one)) {
+      state.earlierKey = one
+      return
+    }
+}
+
+/** The other keys that this browser has sent, the newest first, as they are stored if the voter takes one up. */
+function earlierKeys(key: Key): readonly Key[] {
+  const letters = (key.letter?.earlier ?? []).map((code) => ({ code }))
+  return [...sentKeys(key), ...letters]
+    .filter(({ code }) => code !== key.code)
+    .map((one) => ({ ...key, ...one, unconfirmed: undefined, isSpent: true, isFound: true }))
 }
 
 /** Asks the network whether the key is on the roll. */

@@ -72,19 +72,10 @@ export async function exchangeLetter(state: State, prepared: PreparedExchange): 
   state.isVoid = false
 }
 
-/** Asks the network about a key. If a letter was exchanged several times and only an earlier key has arrived, that one takes its place. */
+/** Asks the network about a key. */
 export async function statusOf(
-  { visit, election, keys }: Pick<State, 'visit' | 'election' | 'keys'>,
-  key: Key,
+  { visit, election }: Pick<State, 'visit' | 'election'>,
+  { code }: Key,
 ): Promise<VoterStatus> {
-  const voter = await visit.voter()
-  const ask = (credential: string): Promise<VoterStatus> =>
-    voter.ballotOf({ election: election.uuid, credential })
-  const newest = await ask(key.code)
-  if (newest.isOnRoll) return newest
-  for (const code of key.letter?.earlier ?? []) {
-    const status = await ask(code)
-    if (status.isOnRoll && keys.keep({ ...key, code })) return status
-  }
-  return newest
+  return (await visit.voter()).ballotOf({ election: election.uuid, credential: code })
 }

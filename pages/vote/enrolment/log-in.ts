@@ -258,11 +258,13 @@ const GRAVEST_FIRST: readonly DeskFailure['code'][] = [
 /**
  * Whether the voter is enrolled: most desks have stored the entry, and no doubt is left. Refusals could keep the voter
  * out, so after a log-in at a second desk they are ignored. If that desk has refused before, it may have drawn the
- * voter there, and only the refusals of desks that have refused before are ignored.
+ * voter there, and only the refusals of desks that have refused before are ignored. A doubt from the desk of the log-in
+ * is never ignored: it costs one log-in, because the next one goes through another desk.
  */
 function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: readonly string[]): boolean {
   if (!handed.hasMajority) return false
   if (contested === undefined || contested.desk === desk) return doubting.length === 0
+  if (doubting.includes(new URL(desk).host)) return false
   const hasRefused = (host: string): boolean => contested.hosts.includes(host)
   return !hasRefused(new URL(desk).host) || doubting.every(hasRefused)
 }

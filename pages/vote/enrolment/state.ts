@@ -66,6 +66,8 @@ export interface State {
   readonly pause: (ms: number) => Promise<void>
   /** What the network says of the key on this device. */
   status?: VoterStatus | undefined
+  /** An earlier key of this browser that is on the roll, while the latest one is not. */
+  earlierKey?: Key
   /** Whether voters with letters get keys in an exchange. */
   readonly hasExchange: boolean
   /** The exchange that the voter's letter names. */

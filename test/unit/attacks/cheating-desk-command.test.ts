@@ -41,6 +41,6 @@ describe('the command, after a log-in at a cheating desk', () => {
       hasMajority: true,
     }
     assert.deepEqual(doubtsIn(handed, c, [c, a, b]), handed.refusals)
-    assert.deepEqual(doubtsIn(handed, b, [c, a, b]), [])
+    assert.deepEqual(doubtsIn(handed, b, [c, a, b]), handed.refusals)
   })
 })

@@ -199,13 +199,24 @@ describe("the voters' page, with two honest desks and a cheating one", () => {
     const ballotOf = async ({ credential }: { credential: string }) => ({
       isOnRoll: credential === first.nonce,
     })
-    await findUnconfirmed({ ...state, visit: { voter: async () => ({ ballotOf }) } as never })
-    assert.equal(state.keys.of(place.election)?.code, first.nonce)
+    const later: State = { ...state, visit: { voter: async () => ({ ballotOf }) } as never }
+    const latest = state.keys.of(place.election)
+    await findUnconfirmed(later)
+    assert.equal(later.earlierKey?.code, first.nonce)
+    assert.deepEqual(state.keys.of(place.election), latest, 'the earlier key can belong to another person')
   })
 
-  it('ignores a refusal if most desks confirm without the desk of the log-in', async () => {
+  it('needs one more log-in if the cheating desk refuses an entry that came through it', async () => {
     isRefusing = true
-    assert.equal(await enrol(2), 'enrolled')
+    assert.deepEqual([await enrol(2), await enrol(0)], ['unconfirmed', 'enrolled'])
+  })
+
+  it('does not say "enrolled" if the honest desk of the log-in holds the entry of the cheating one', async () => {
+    const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
+    const body = JSON.stringify(taken.with(await logIn(taken, 2)))
+    const token = await logIn(own, 0)
+    await fetch(`${site[0]}entries`, { method: 'POST', body })
+    assert.deepEqual([await enrol(0, own, token), await enrol(1)], ['unconfirmed', 'enrolled'])
   })
 
   it('asks for another log-in if the cheating desk has put its own entry into one honest desk', async () => {

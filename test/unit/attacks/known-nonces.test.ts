@@ -75,7 +75,8 @@ describe("the voters' page, on its way to a desk", () => {
       }
       onRoll = code
       await findUnconfirmed(state)
-      assert.deepEqual([keyOf(state)?.code, isEnrolled(keyOf(state))], [code, true])
+      const found = state.earlierKey ?? keyOf(state)
+      assert.deepEqual([found?.code, isEnrolled(found), keyOf(state)?.code], [code, true, 'key-2'])
     })
 
   it('leaves a key alone that another tab has enrolled', async () => {

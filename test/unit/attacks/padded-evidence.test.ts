@@ -2,8 +2,14 @@
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { toHex, unwrap, utf8 } from '../../../base/index.ts'
-import { fingerprintOf } from '../../../enrolment/evidence.ts'
-import { MALFORMED_LINES_MAX, PERSON_ENTRIES_MAX } from '../../../enrolment/limits.ts'
+import type { Entry } from '../../../client/index.ts'
+import { fingerprintOf, readHead } from '../../../enrolment/evidence.ts'
+import {
+  LONE_FILE_TRIES_MAX,
+  MALFORMED_LINES_MAX,
+  PERSON_ENTRIES_MAX,
+  STRANGERS_MAX,
+} from '../../../enrolment/limits.ts'
 import { mergeEvidence, verifyEvidence } from '../../../enrolment/merge.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { readVoterList } from '../../../office/index.ts'
@@ -36,6 +42,48 @@ describe('a padded file of evidence', () => {
         faults.map(({ desk, detail }) => [desk, detail]),
         [['Sparta', '3 entries do not count: the file has more than 8 entries of one person']],
       )
+    }))
+
+  it('has only a few false tokens verified, and a valid entry behind them counts', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [ada, eve] = [
+        await town.entry('ada', [town.ticket(0)]),
+        await town.entry('eve', [town.ticket(0)]),
+      ]
+      const [header, claims] = eve.token.split('.')
+      const junk = (length: number, token: string): Entry[] =>
+        Array.from({ length }, () => ({
+          ...eve,
+          token,
+          tickets: eve.tickets.map(({ election, credential }) => ({ election, credential })),
+        }))
+      const entries = [
+        ...junk(STRANGERS_MAX + 2, `${header}.e30.AA`),
+        ...junk(PERSON_ENTRIES_MAX + 3, `${header}.${claims}.AA`),
+        ada,
+      ]
+      const file = await town.evidence(directory, 'Sparta', { entries })
+      const { enrolled, faults } = await mergeEvidence([file], VOTERS)
+      assert.equal(enrolled, 1)
+      assert.deepEqual(
+        faults.map(({ detail }) => Number.parseInt(detail, 10)),
+        [2, 3, STRANGERS_MAX + PERSON_ENTRIES_MAX],
+      )
+    }))
+
+  it('has only a few of its keys tried for a token, if it is the only file', () =>
+    inTemporaryDirectory(async (directory) => {
+      const entries = [await town.entry('ada', [town.ticket(0)])]
+      const enrolledWith = async (kid: string): Promise<number> => {
+        const junk = Array.from({ length: 2000 }, (_, i) => ({ kty: 'EC', x: `${i}`, kid }))
+        const file = await town.evidence(directory, 'Sparta', { entries, keys: [...junk, town.providerKey] })
+        const before = (await readHead(file)).providerKeys.findIndex(({ crv }) => crv !== undefined)
+        const { enrolled } = await mergeEvidence([file], VOTERS)
+        assert.equal(enrolled, kid === 'one' && before >= LONE_FILE_TRIES_MAX ? 0 : 1)
+        return enrolled
+      }
+      await enrolledWith('one')
+      assert.equal(await enrolledWith('another'), 1)
     }))
 
   it('is refused if it has very many lines that are no entries', () =>

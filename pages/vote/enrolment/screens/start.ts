@@ -22,6 +22,12 @@ const actions = (...buttons: readonly Child[]): HTMLElement =>
 export function startOf(state: State): readonly Child[] | undefined {
   const { election, status, exchange, desks } = state
   const key = keyOf(state)
+  if (state.earlierKey !== undefined && ['frozen', 'open'].includes(election.phase))
+    return [
+      ...earlierOffer(state, state.earlierKey),
+      ...(isEnrolled(key) ? onRoll(state, key) : []),
+      election.phase === 'open' && otherCode(state),
+    ]
   switch (election.phase) {
     case 'draft':
       if (isEnrolled(key)) return enrolled(state, key)
@@ -36,6 +42,19 @@ export function startOf(state: State): readonly Child[] | undefined {
     default:
       return undefined
   }
+}
+
+/** The page cannot know whose earlier key it is, so it asks. */
+function earlierOffer({ visit, election, keys, texts }: State, earlier: Key): readonly Child[] {
+  const { earlierKey, earlierKeyHelp, useEarlierKey } = texts()
+  const use = async (): Promise<void> => {
+    keys.keep(earlier)
+    await visit.begin(election.uuid)
+  }
+  return [
+    element('div', { class: 'panel' }, element('h2', {}, earlierKey), paragraph(earlierKeyHelp)),
+    actions(button(useEarlierKey, use, { id: 'earlier-key', class: 'secondary' })),
+  ]
 }
 
 /** What the start says below everything else: a key that is of no more use can be removed. */

@@ -147,6 +147,12 @@ export const TEXTS: Texts = {
     'Beschweren Sie sich jetzt: Speichern Sie Ihre Quittung, und schicken Sie sie der zuständigen Stelle. Sie beweist, dass Sie sich eingetragen haben, und enthält Ihren Schlüssel nicht.',
   notOnRollOther:
     'Wenn Sie sich seitdem auf einem anderen Gerät angemeldet haben, zählt der Schlüssel auf jenem Gerät. Stimmen Sie dort ab.',
+  earlierKey: 'Der neueste Schlüssel in diesem Browser steht nicht im Wählerverzeichnis, aber ein früherer',
+  earlierKeyHelp:
+    'Der frühere Schlüssel kann einer anderen Person gehören, die diesen Browser benutzt hat. ' +
+    'Verwenden Sie ihn nur, wenn Sie es hier mehrmals versucht haben und niemand sonst. ' +
+    'Rufen Sie andernfalls die zuständige Stelle an.',
+  useEarlierKey: 'Der frühere Schlüssel gehört mir',
   saveReceipt: 'Quittung speichern',
   receiptFile: 'Eintragung',
   void: 'Ihre Eintragung ist ungültig',

@@ -143,6 +143,10 @@ export const TEXTS = {
   complain:
     'Complain now: save your receipt, and send it to the office. It proves that you enrolled, and does not contain your key.',
   notOnRollOther: 'If you have logged in on another device since, the key on that device counts. Vote there.',
+  earlierKey: 'The latest key in this browser is not on the roll, but an earlier one is',
+  earlierKeyHelp: ('The earlier key can belong to another person who has used this browser. ' +
+    'Use it only if you tried more than once here, and no other person did. Otherwise call the office.') as string,
+  useEarlierKey: 'The earlier key is mine',
   saveReceipt: 'Save the receipt',
   receiptFile: 'enrolment',
   void: 'Your entry is void',

@@ -143,6 +143,11 @@ export const TEXTS: Texts = {
     'Reclame ahora: guarde su recibo y envíelo a la oficina. Demuestra que se inscribió, y no contiene su clave.',
   notOnRollOther:
     'Si después ha iniciado sesión en otro dispositivo, cuenta la clave de ese otro dispositivo. Vote con él.',
+  earlierKey: 'La última clave de este navegador no está en la lista de votantes, pero una anterior sí',
+  earlierKeyHelp:
+    'La clave anterior puede ser de otra persona que haya usado este navegador. ' +
+    'Úsela solo si usted lo intentó aquí más de una vez y nadie más lo hizo. Si no, llame a la oficina.',
+  useEarlierKey: 'La clave anterior es mía',
   saveReceipt: 'Guardar el recibo',
   receiptFile: 'inscripción',
   void: 'Su inscripción ya no vale',

@@ -146,6 +146,13 @@ export const TEXTS: Texts = {
     'Faites une réclamation maintenant : enregistrez votre reçu et envoyez-le au service. Il prouve que vous vous êtes inscrit, et il ne contient pas votre clé.',
   notOnRollOther:
     'Si vous vous êtes connecté depuis sur un autre appareil, c’est la clé de cet autre appareil qui compte. Votez avec lui.',
+  earlierKey:
+    'La dernière clé de ce navigateur n’est pas dans la liste des électeurs, mais une clé précédente y est',
+  earlierKeyHelp:
+    'La clé précédente peut appartenir à une autre personne qui a utilisé ce navigateur. ' +
+    'Utilisez-la seulement si vous avez essayé plusieurs fois ici, et personne d’autre. ' +
+    'Sinon, appelez le service.',
+  useEarlierKey: 'La clé précédente est la mienne',
   saveReceipt: 'Enregistrer le reçu',
   receiptFile: 'inscription',
   void: 'Votre inscription n’est plus valable',

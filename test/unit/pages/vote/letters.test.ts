@@ -1,6 +1,7 @@
 /** Letters of an exchange: when they can be exchanged, and which key the browser keeps. */
 import assert from 'node:assert/strict'
 import type { PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
+import { findUnconfirmed } from '../../../../pages/vote/enrolment/enrolment.ts'
 import { openKeys } from '../../../../pages/vote/enrolment/keys.ts'
 import { exchangeLetter, lettersIn, statusOf } from '../../../../pages/vote/enrolment/letters.ts'
 import type { State } from '../../../../pages/vote/enrolment/state.ts'
@@ -78,8 +79,9 @@ describe('letters of an exchange on the page', () => {
     }
     const key = keys.of('the election')!
     assert.equal(key.letter?.receipt, undefined)
-    assert.equal((await statusOf(state, key)).isOnRoll, true)
-    assert.equal(keys.of('the election')?.code, 'second')
+    assert.equal((await statusOf(state, key)).isOnRoll, false)
+    await findUnconfirmed(state)
+    assert.deepEqual([keys.of('the election')?.code, state.earlierKey?.code], ['third', 'second'])
     await exchangeLetter(
       state,
       prepared('fourth', async () => ({ tracker: 'T', receipt: 'proof', height: 1 })),

@@ -49,7 +49,11 @@ export async function sendDraft(visit: Visit, election: ElectionVisit, person: D
   try {
     await draftFromFile(poll?.file ?? folder.draft.path, options, { ...person, confirms })
   } catch (error) {
-    if (codeOf(error) === 'election-exists') return
+    if (codeOf(error) === 'election-exists') {
+      // The refusal can also be about one of its exchanges or groups.
+      town!.forget(uuid)
+      if ((await town!.election(uuid)).value !== undefined) return
+    }
     if (REFUSALS.includes(codeOf(error) ?? '')) await setPublishing(false)
     throw error
   } finally {

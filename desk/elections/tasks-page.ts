@@ -16,7 +16,8 @@ export const electionPage: Page = {
   path: 'election',
   show: async (visit) => {
     const uuid = visit.query.election ?? ''
-    if (isPollId(uuid)) return (await pollScreen(visit, uuid)) ?? unknownElection(visit)
+    const poll = isPollId(uuid) ? await pollScreen(visit, uuid) : undefined
+    if (poll !== undefined) return poll
     const election = await visitElection(visit, uuid)
     if (election?.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
     if (election === undefined) return unknownElection(visit)

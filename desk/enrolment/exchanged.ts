@@ -15,6 +15,7 @@ import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit 
 import { heldExchanges, livingExchanges } from '../tasks/enrolment.ts'
 import { tasksOf } from '../tasks/index.ts'
 import { countedIn } from './counted.ts'
+import { gapsHtml } from './gaps.ts'
 import { signOnce } from './signing.ts'
 
 export const exchangedPage: Page = {
@@ -41,7 +42,8 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const sign = hasEmptyExchange(election) ? button(t.signWithout, 'without') : button(t.sign)
   return {
     ...common,
-    body: html`${report}<p>${t.exchangedStory}</p>${sizesOf(visit, election)}${await lostHtml(visit, election)}${election.custody}
+    body: html`${report}<p>${t.exchangedStory}</p>${sizesOf(visit, election)}${await lostHtml(visit, election)}
+${await gapsHtml(texts, election)}${election.custody}
 ${form(
   'exchanged',
   html`${hidden('election', uuid)}${passphraseField(texts, 'registrar', mistakes)}${actions(sign)}`,

@@ -30,6 +30,7 @@ import { dateText, timeText } from '../times.ts'
 import { agreementOf, filesHtml, otherListHtml } from './agreement.ts'
 import { type Counted, countedIn, missingPath } from './counted.ts'
 import { bringEvidence, confirmCount, countAgain, type Expected, isStale } from './evidence.ts'
+import { gapsHtml } from './gaps.ts'
 import { type Overlap, overlapOfAll } from './other-groups.ts'
 import { signAll } from './signing.ts'
 
@@ -72,6 +73,7 @@ ${await otherListHtml(visit, election)}
 ${agreement?.isSigned ? html`<p class="panel">${t.signed}</p>` : undefined}
 ${counted && agreement && filesHtml(visit, election, counted, agreement)}
 ${overlap?.twice.length ? html`<p class="panel">${t.twice(namesText(texts, overlap.twice))}</p>` : undefined}
+${overlap && (await gapsHtml(texts, election, counted?.rolls))}
 ${counted && (overlap ? signing(visit, election, counted, overlap, mistakes) : awaitedHtml(texts, election, counted))}
 ${
   !takesFiles(election)

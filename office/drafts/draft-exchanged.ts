@@ -3,7 +3,7 @@
  * credential whose owner registrars know.
  */
 import { equalBytes, type Refusal, type Result } from '../../base/index.ts'
-import { exchangeUuid } from '../../election/any/index.ts'
+import { exchangeIn, exchangeUuid } from '../../election/any/index.ts'
 import { anyQuestionsJson } from '../../election/index.ts'
 import { type ElectionDraft, exchangeFault, RELEASE, rulesOf } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
@@ -21,7 +21,7 @@ import {
   type ExchangeTimes,
   planExchanges,
 } from './exchange-plan.ts'
-import { knownUuids, sendDrafts } from './send-drafts.ts'
+import { idTaken, knownUuids, sendDrafts } from './send-drafts.ts'
 
 /** An election and its exchanges, before they are drafted. */
 export interface ExchangedDraft {
@@ -64,8 +64,12 @@ export async function planAll(
   ofFile: OfFile,
 ): Promise<readonly ExchangedDraft[]> {
   await requireMixnet(connection)
-  const drafted = await draftedTimes(connection, elections[0]!.election, pen)
-  const plans = ofFile(planExchanges(elections, { ...surroundings, drafted }))
+  const { election: first } = elections[0]!
+  const drafted = await draftedTimes(connection, first, 0, pen)
+  const planned = (draftedReserve?: ExchangeTimes): readonly ExchangePlan[] =>
+    ofFile(planExchanges(elections, { ...surroundings, drafted, draftedReserve }))
+  const firstReserve = planned()[0]!.sizes.reduce((sum, { groups }) => sum + groups, 0)
+  const plans = planned(drafted && (await draftedTimes(connection, first, firstReserve, pen)))
   return plans.map((plan, i) => {
     const { election } = elections[i]!
     return { election, plan, exchanges: exchangeDrafts(election, plan) }
@@ -82,16 +86,18 @@ async function requireMixnet({ client }: Connection): Promise<void> {
     )
 }
 
-/** The times of the first exchange, if an interrupted command has drafted it: defaults depend on the time of the command. */
+/** The times of an exchange that an interrupted command has drafted. Later ones must have the same. */
 async function draftedTimes(
   { client }: Connection,
   { uuid }: ElectionDraft,
+  number: number,
   pen: Pen,
 ): Promise<ExchangeTimes | undefined> {
-  const read = await client.election(exchangeUuid(uuid, 0))
+  const read = await client.election(exchangeUuid(uuid, number))
   if (!read.ok && read.error.code === 'unknown-election') return undefined
   const { record } = orFail(read)
-  return equalBytes(record.administrator, pen.publicKey) ? record.draft : undefined
+  if (!equalBytes(record.administrator, pen.publicKey)) return undefined
+  return number === 0 || exchangeIn(record.draft.questions)?.isReserve ? record.draft : undefined
 }
 
 /** Drafts whatever does not exist yet, and waits until everything is final. Returns the height of the election. */
@@ -106,8 +112,8 @@ export async function draftExchanged(
   const known = await draftExchanges(connection, [exchanged], pen, timeoutS, desk)
   if (known.has(election.uuid)) {
     const { record, height } = orFail(await connection.client.election(election.uuid))
-    if (equalBytes(record.administrator, pen.publicKey) && contentOf(record.draft) === contentOf(election))
-      return height
+    if (!equalBytes(record.administrator, pen.publicKey)) throw idTaken(record)
+    if (contentOf(record.draft) === contentOf(election)) return height
     throw new OfficeError(
       'election-exists',
       `there is another election ${election.uuid}; leave "uuid" out of the draft, or choose another one`,
@@ -156,11 +162,14 @@ async function requireSame(
   { publicKey: administrator }: Pen,
 ): Promise<void> {
   const { record } = orFail(await client.election(exchange.uuid))
+  if (!equalBytes(record.administrator, administrator)) throw idTaken(record)
+  const { opensAt, closesAt } = record.draft
   const fault =
     exchangeFault(record, { ...record, draft: election, administrator }) ??
     (anyQuestionsJson(record.draft.questions) === anyQuestionsJson(exchange.questions)
       ? undefined
-      : 'it is for other voters')
+      : 'it is for other voters') ??
+    (opensAt === exchange.opensAt && closesAt === exchange.closesAt ? undefined : 'it has other times')
   if (fault === undefined) return
   throw new OfficeError(
     'election-exists',

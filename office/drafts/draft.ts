@@ -62,11 +62,10 @@ export async function draftFromFile(
   const timeZone = timeZoneOf(json) ?? machineTimeZone()
   const isWanted = async (
     custody: (draft: ElectionDraft) => Custody,
-    draft: ElectionDraft | undefined,
+    drafts: readonly ElectionDraft[],
     more: readonly string[] = [],
   ): Promise<boolean> => {
-    if (draft === undefined) return false
-    const lines = [...draftPreview(draft, timeZone), ...more, '', ...custodyText(custody(draft))]
+    const lines = [...draftPreview(drafts[0]!, timeZone), ...more, ...custodyPreview(drafts, custody)]
     if (options.dryRun === true) {
       for (const line of lines) desk.progress(line)
       return false
@@ -100,7 +99,7 @@ export async function draftFromFile(
         ofFile(file, read),
       )
       for (const warning of planned.warnings) desk.warn(warning)
-      if (!(await isWanted(custody, planned.drafts[0], pollPreview(planned, timeZone)))) return undefined
+      if (!(await isWanted(custody, planned.drafts, pollPreview(planned, timeZone)))) return undefined
       const drafted = await draftPoll(connection, planned, administrator, options.timeout, desk)
       await keepTranslations()
       return { draft: planned.drafts[0]!, poll: drafted, ...weights }
@@ -115,17 +114,27 @@ export async function draftFromFile(
       const { election, plan, exchanges } = all
       for (const warning of exchangeWarnings(plan)) desk.warn(warning)
       const preview = [...exchangePreview(plan, election, timeZone), ...sizesPreview(plan)]
-      if (!(await isWanted(custody, election, preview))) return undefined
+      if (!(await isWanted(custody, [election], preview))) return undefined
       const height = await draftExchanged(connection, all, administrator, options.timeout, desk)
       await keepTranslations()
       return { draft: election, height, exchanges, ...weights }
     }
-    if (!(await isWanted(custody, draft))) return undefined
+    if (!(await isWanted(custody, [draft]))) return undefined
     desk.progress(`drafting election ${draft.uuid}`)
     const [final] = await sendDrafts(connection, [draft], administrator, options.timeout)
     await keepTranslations()
     return { draft, height: final!.height, ...weights }
   })
+}
+
+/** Says who can decrypt. Names the electorates of a poll if that differs between them. */
+function custodyPreview(
+  drafts: readonly ElectionDraft[],
+  custody: (draft: ElectionDraft) => Custody,
+): readonly string[] {
+  const texts = drafts.map((draft) => custodyText(custody(draft)))
+  if (new Set(texts.map((lines) => lines.join('\n'))).size === 1) return ['', ...texts[0]!]
+  return drafts.flatMap(({ name }, i) => ['', `${name}:`, ...texts[i]!])
 }
 
 async function warnOfRisks({ client }: Connection, desk: Desk): Promise<void> {

@@ -61,6 +61,8 @@ export interface ExchangeSurroundings {
   readonly listed?: readonly bigint[] | undefined
   /** The times of an exchange that an interrupted command has drafted. */
   readonly drafted?: ExchangeTimes | undefined
+  /** The same for an exchange in reserve. */
+  readonly draftedReserve?: ExchangeTimes | undefined
 }
 
 /**
@@ -131,7 +133,7 @@ function planTimes(
   safeMs: number,
   surroundings: ExchangeSurroundings,
 ): Result<ExchangePlan, PlanRefusal> {
-  const { drafted, parameters } = surroundings
+  const { drafted, draftedReserve, parameters } = surroundings
   const { reserve: wanted = true } = exchange
   const closesBy = election.opensAt - safeMs
   const preset = defaultFirst(exchange, election, closesBy, surroundings)
@@ -141,7 +143,10 @@ function planTimes(
   if (room !== undefined) return refuse('draft-invalid', room)
   if (wanted === false) return ok({ sizes, first: first.value })
   const second = defaultReserve(first.value, election, closesBy)
-  const reserve = timesOf('exchange.reserve', wanted === true ? {} : wanted, second, surroundings)
+  const written = wanted === true ? {} : wanted
+  const reserve = draftedReserve
+    ? ok(draftedReserve)
+    : timesOf('exchange.reserve', written, second, surroundings)
   if (!reserve.ok) return reserve
   const fault =
     reserveFault(reserve.value, first.value) ??
@@ -193,10 +198,14 @@ function defaultReserve(first: ExchangeTimes, { opensAt }: ElectionDraft, closes
   return { opensAt: opens, closesAt: opens + length }
 }
 
-/** The time to repeat a key ceremony without a late trustee. Zero if the threshold needs all trustees. */
+/**
+ * The time to repeat a key ceremony without a late trustee, and then to log in and sign the rolls. Zero if
+ * the threshold needs all trustees.
+ */
 function ceremoniesMs(election: ElectionDraft, parameters: Parameters): number {
   const size = election.trustees.length
-  return size > election.trusteeThreshold ? TWO_CEREMONIES_STEPS * leastStepMs(parameters, election, size) : 0
+  if (size <= election.trusteeThreshold) return 0
+  return TWO_CEREMONIES_STEPS * leastStepMs(parameters, election, size) + HAND_SIGNING_MS
 }
 
 /**

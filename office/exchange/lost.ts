@@ -2,7 +2,7 @@
 import type { CertifiedExchange } from '../../client/index.ts'
 import { isReserveOf } from '../../election/any/index.ts'
 import { count } from '../text.ts'
-import { weightsWithoutExchange } from './weights.ts'
+import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
 
 /** The people on a registrar's own list. */
 export type Listed = readonly { readonly weight: bigint }[]
@@ -33,14 +33,11 @@ export function uncountedTexts(all: readonly CertifiedExchange[], listed?: Liste
       `the election has no exchange for the voters of weight ${weight} on the list, so they cannot vote` +
       peopleText(weight, listed),
   )
-  for (const [weight, groups] of new Map(all.map((one) => [one.weight, one.groups]))) {
-    const missing = groups - all.filter((one) => one.weight === weight && !one.isReserve).length
-    if (missing > 0)
-      texts.push(
-        `the election has no exchange for ${missing} of the ${groups} groups of weight ${weight}, ` +
-          `so their voters cannot vote${peopleText(weight, listed)}`,
-      )
-  }
+  for (const { weight, groups, missing } of groupsWithoutExchange(all))
+    texts.push(
+      `the election has no exchange for ${missing} of the ${groups} groups of weight ${weight}, ` +
+        `so their voters cannot vote${peopleText(weight, listed)}`,
+    )
   return texts
 }
 

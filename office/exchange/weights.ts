@@ -12,3 +12,13 @@ export function weightsWithoutExchange(
     .filter((weight) => !known.has(weight))
     .sort((a, b) => (a < b ? -1 : 1))
 }
+
+/** Returns the weights of which only some groups have an exchange, and how many groups have none. */
+export function groupsWithoutExchange(
+  exchanges: readonly Exchange[],
+): readonly { readonly weight: bigint; readonly groups: number; readonly missing: number }[] {
+  return [...new Map(exchanges.map((one) => [one.weight, one.groups]))].flatMap(([weight, groups]) => {
+    const missing = groups - exchanges.filter((one) => one.weight === weight && !one.isReserve).length
+    return missing > 0 ? [{ weight, groups, missing }] : []
+  })
+}

@@ -121,6 +121,15 @@ export const ENROLMENT: Texts['enrolment'] = {
   exchangeLost: (weight) =>
     'Ein Austausch wurde abgebrochen. Seine Wählenden können nicht online wählen. Klären Sie vor dem Unterschreiben, warum. ' +
     `Stimmen je Person: ${weight}.`,
+  withoutExchange: (votes) =>
+    'Für einige Wählende gibt es keinen Austausch. Sie können nicht online wählen. ' +
+    'Bitten Sie vor dem Unterschreiben die Verwaltung um eine neue Wahl. ' +
+    `Stimmen je Person: ${votes}.`,
+  smallGroups: (sizes) =>
+    'Wählende verbergen sich nur in ihrer Gruppe des Austauschs. ' +
+    'In kleinen Gruppen können andere erraten, wer abgestimmt hat. ' +
+    'Fragen Sie vor dem Unterschreiben die Verwaltung, ob größere Gruppen möglich sind. ' +
+    `Größe der kleinen Gruppen: ${sizes}.`,
   hadEnrolled: (enrolled) => `Angemeldete Personen: ${enrolled}.`,
   signWithout: 'Ohne diese Personen unterschreiben',
   exchangeUntil: (time) => `Ende des Austauschs: ${time}.`,

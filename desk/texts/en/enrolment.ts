@@ -112,6 +112,15 @@ export const ENROLMENT = {
   exchangeLost: (weight: number): string =>
     'An exchange was abandoned. Its voters cannot vote online. Find out why before you sign. ' +
     `Votes per voter: ${weight}.`,
+  withoutExchange: (votes: string): string =>
+    'The election has no exchange for some voters, so they cannot vote online. ' +
+    'Ask the administrator for a new election before you sign. ' +
+    `Votes per voter: ${votes}.`,
+  smallGroups: (sizes: string): string =>
+    'Voters hide only within their group of the exchange. ' +
+    'In small groups, others can guess who has voted. ' +
+    'Before you sign, ask the administrator if larger groups are possible. ' +
+    `Sizes of the small groups: ${sizes}.`,
   hadEnrolled: (enrolled: number): string => `Voters who had enrolled: ${enrolled}.`,
   signWithout: 'Sign without these voters',
   exchangeUntil: (time: string): string => `It ends on ${time}.`,

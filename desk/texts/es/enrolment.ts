@@ -118,6 +118,15 @@ export const ENROLMENT: Texts['enrolment'] = {
   exchangeLost: (weight) =>
     'Se abandonó un intercambio. Sus votantes no pueden votar en línea. Averigüe por qué antes de firmar. ' +
     `Votos por votante: ${weight}.`,
+  withoutExchange: (votes) =>
+    'No hay intercambio para algunos votantes, así que no pueden votar en línea. ' +
+    'Antes de firmar, pida a la administración una nueva elección. ' +
+    `Votos por votante: ${votes}.`,
+  smallGroups: (sizes) =>
+    'Los votantes se ocultan solo dentro de su grupo del intercambio. ' +
+    'En grupos pequeños, otros pueden adivinar quién ha votado. ' +
+    'Antes de firmar, pregunte a la administración si puede haber grupos más grandes. ' +
+    `Tamaño de los grupos pequeños: ${sizes}.`,
   hadEnrolled: (enrolled) => `Votantes inscritos: ${enrolled}.`,
   signWithout: 'Firmar sin estos votantes',
   exchangeUntil: (time) => `El intercambio termina: ${time}.`,

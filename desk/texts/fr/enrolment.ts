@@ -119,6 +119,15 @@ export const ENROLMENT: Texts['enrolment'] = {
   exchangeLost: (weight) =>
     'Un échange a été abandonné. Ses électeurs ne peuvent pas voter en ligne. Cherchez pourquoi avant de signer. ' +
     `Voix par électeur : ${weight}.`,
+  withoutExchange: (votes) =>
+    'Il n’y a pas d’échange pour certains électeurs. Ils ne peuvent pas voter en ligne. ' +
+    'Avant de signer, demandez une nouvelle élection à l’administration. ' +
+    `Voix par électeur : ${votes}.`,
+  smallGroups: (sizes) =>
+    'Les électeurs ne se cachent que dans leur groupe de l’échange. ' +
+    'Dans un petit groupe, d’autres peuvent deviner qui a voté. ' +
+    'Avant de signer, demandez à l’administration si des groupes plus grands sont possibles. ' +
+    `Taille des petits groupes : ${sizes}.`,
   hadEnrolled: (enrolled) => `Électeurs inscrits : ${enrolled}.`,
   signWithout: 'Signer sans ces électeurs',
   exchangeUntil: (time) => `Fin de l’échange : ${time}.`,

@@ -109,6 +109,15 @@ export const ENROLMENT: Texts['enrolment'] = {
   exchangeLost: (weight) =>
     '交換が中止されました。その有権者はオンラインで投票できません。署名の前に理由を確認してください。' +
     `1人あたりの票数：${weight}。`,
+  withoutExchange: (votes) =>
+    '一部の有権者には交換がないため、オンラインで投票できません。' +
+    '署名の前に、管理者に選挙の作り直しを依頼してください。' +
+    `1人あたりの票数：${votes}。`,
+  smallGroups: (sizes) =>
+    '投票者が紛れるのは、交換の同じグループの中だけです。' +
+    '少人数のグループでは、誰が投票したかを推測されるおそれがあります。' +
+    '署名の前に、グループを大きくできるか管理者に確認してください。' +
+    `少人数のグループの人数：${sizes}。`,
   hadEnrolled: (enrolled) => `登録済みの人数：${enrolled}。`,
   signWithout: 'この有権者を除いて署名する',
   exchangeUntil: (time) => `交換の終了：${time}。`,

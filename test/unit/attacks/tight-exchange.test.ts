@@ -72,8 +72,12 @@ describe('an exchange with silent trustees', () => {
 
   it('names a later time for an exchange that the file opens too soon for a second ceremony', () => {
     const { plan, warning } = planned({ opensAt: '+2m' }, anElection(NOW + 600 * MINUTE))
-    assert.match(warning ?? '', /the exchange's opensAt to 2027-05-01T08:14:00Z/)
+    assert.match(warning ?? '', /the exchange's opensAt to 2027-05-01T08:24:00Z/)
     assert.ok(plan.safeOpensAt !== undefined)
+  })
+
+  it('warns if a second ceremony would leave no time to sign the roll of the exchange', () => {
+    assert.ok(planned({ opensAt: '+5m' }, anElection(NOW + 600 * MINUTE)).warning !== undefined)
   })
 
   it('warns in the command and at the desk if missed turns leave no time to sign by hand', () => {

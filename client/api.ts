@@ -80,7 +80,7 @@ export interface ListedElection {
   readonly phase: string
   /** The id of the poll to which the election seems to belong. `Voter.poll` verifies it. */
   readonly poll?: string
-  /** The id of the election for whose roll it seems to exchange credentials. Nobody votes in an exchange. */
+  /** The id of the election for whose roll it seems to exchange credentials. `Voter.exchanges` verifies it. */
   readonly exchangeFor?: string
 }
 
@@ -332,6 +332,8 @@ export interface Voter extends LogInVoter {
   elections(): Promise<readonly ListedElection[]>
   /** Reads an election as certified by a quorum. Asks two peers and returns the newer answer. */
   election(uuid: string): Promise<Election>
+  /** Reads the exchanges that count for an election, certified. None if its roll is made without one. */
+  exchanges(uuid: string): Promise<readonly Election[]>
   /**
    * Generates a credential for a voter, offline, in elections whose voters make their own. `name` is the voter's name or number in the registrar's
    * list. Store the credential before you hand in the entry.

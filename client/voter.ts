@@ -28,6 +28,7 @@ import { orThrow, PsephosError } from './error.ts'
 import type { LightHead } from './light/block.ts'
 import { ballotIdOf, readStanding, readVoter } from './questions/ballots.ts'
 import { listElections } from './questions/elections.ts'
+import { readExchanges } from './questions/exchanges.ts'
 import { readPoll, readResult } from './questions/results.ts'
 import { shownQuestion } from './questions/shown.ts'
 import { readElection } from './reads.ts'
@@ -87,8 +88,11 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     network,
     light: lightClientOf(session),
     elections: async () => {
-      const { elections } = await listElections(reader())
-      const exchanges = exchangesAmong(elections.map(({ uuid }) => uuid))
+      const { elections, administrators } = await listElections(reader())
+      const exchanges = exchangesAmong(
+        elections.map(({ uuid }) => uuid),
+        administrators,
+      )
       return elections.map(({ uuid, name, phase }) => {
         const exchangeFor = exchanges.get(uuid)
         return { uuid, name, phase, ...pollOf(uuid), ...(exchangeFor !== undefined && { exchangeFor }) }
@@ -99,6 +103,10 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
       // Voters who look at an election will next type their credential.
       void loadKernels()
       return electionOf(known)
+    },
+    exchanges: async (uuid) => {
+      const election = known?.record.draft.uuid === uuid ? known : await readElection(reader(), uuid)
+      return (await readExchanges(reader(), election)).map(({ read }) => electionOf(read))
     },
     custody: async (uuid) => (await loaded(import('./questions/custody.ts'))).askCustody(reader(), uuid),
     enrol: ({ election, name }) => {

@@ -22,21 +22,26 @@ import { table, toIntegers } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
 export async function runList(options: NetworkOptions, context: Context): Promise<void> {
-  const { elections, height, omitted } = await withNetwork(options, context, async ({ client }) =>
-    orFail(await client.elections()),
+  const { elections, administrators, height, omitted } = await withNetwork(
+    options,
+    context,
+    async ({ client }) => orFail(await client.elections()),
   )
   context.say(
     elections.length === 0
       ? 'No election yet. An administrator drafts one: psephos election draft --help'
       : table([['uuid', 'phase', 'name'], ...elections.map(({ uuid, name, phase }) => [uuid, phase, name])]),
   )
-  const exchanges = exchangesAmong(elections.map(({ uuid }) => uuid))
+  const exchanges = exchangesAmong(
+    elections.map(({ uuid }) => uuid),
+    administrators,
+  )
   if (exchanges.size > 0)
     context.say(
       '\nExchanges of credentials. They keep secret who votes, and are not for voting:\n',
       table([['exchange', 'for election'], ...exchanges]),
     )
-  const polls = pollsAmong(elections)
+  const polls = pollsAmong(elections, administrators)
   if (polls.length > 0)
     context.say(
       '\nPolls over several electorates (psephos election show POLL has the details):\n',

@@ -4,6 +4,7 @@ import { type ElectionSummary, pollIdIn } from '../../ledger/index.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
 import { publishedPoll } from '../draft/groups.ts'
 import { ElectionFolder, electionsIn } from '../folder/election.ts'
+import type { Listed } from '../network/town.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
 import { dueLists } from '../polling/attendance-file.ts'
 import { timeText } from '../times.ts'
@@ -43,8 +44,11 @@ ${shown.map(([title, rows]) => html`<h2>${title}</h2><ul class="rows tasks">${ro
 }
 
 /** Leaves out exchanges, because they are among the tasks of their elections. */
-function withoutExchanges(all: readonly ElectionSummary[]): readonly ElectionSummary[] {
-  const exchanges = exchangesAmong(all.map(({ uuid }) => uuid))
+function withoutExchanges(all: readonly Listed[]): readonly ElectionSummary[] {
+  const exchanges = exchangesAmong(
+    all.map(({ uuid }) => uuid),
+    all.map(({ administrator }) => administrator),
+  )
   return all.filter(({ uuid }) => !exchanges.has(uuid))
 }
 

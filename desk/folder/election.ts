@@ -11,8 +11,9 @@
  *     journal.json          what these files do not show
  */
 
+import { realpathSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import * as z from 'zod'
 import { isUuid } from '../../election/index.ts'
 import { exists } from '../../node/home/home.ts'
@@ -87,6 +88,7 @@ export class ElectionFolder {
     if (!isUuid(uuid)) throw new OfficeError('unknown-election', `"${uuid}" is not the id of an election`)
     this.uuid = uuid
     this.path = join(desk.path, 'elections', uuid)
+    requireOwnFolder(this.path, uuid)
     this.draft = new JsonFile(join(this.path, 'draft.json'), draftContent, { ...NO_DRAFT, uuid })
     this.journal = new JsonFile(join(this.path, 'journal.json'), JOURNAL, { version: 1 })
   }
@@ -105,6 +107,25 @@ export class ElectionFolder {
   async roll(): Promise<string | undefined> {
     const path = join(this.credentials, 'roll.json')
     return (await exists(path)) ? path : undefined
+  }
+}
+
+/** Windows and macOS ignore case in names, and any administrator can draft an id that differs only in case. */
+function requireOwnFolder(path: string, uuid: string): void {
+  const name = realName(path)
+  if (name !== uuid && name.toLowerCase() === uuid.toLowerCase())
+    throw new OfficeError(
+      'unknown-election',
+      `this desk cannot open election ${uuid}: its folder would be that of election ${name}`,
+    )
+}
+
+function realName(path: string): string {
+  try {
+    return basename(realpathSync.native(path))
+  } catch {
+    // There is no such folder yet, or the file system does not tell.
+    return basename(path)
   }
 }
 

@@ -27,6 +27,9 @@ export interface Reading<T> {
   readonly problem?: Refusal
 }
 
+/** An election of the list, with the key of its administrator in hexadecimal. */
+export type Listed = ElectionSummary & { readonly administrator: string }
+
 type Question<T> = (client: Client) => Promise<Result<T, Refusal>>
 type Entry = Reading<unknown> & {
   readonly running?: Promise<void> | undefined
@@ -57,10 +60,12 @@ export class Town {
     return this.#isSilent ? this.#answeredAt : undefined
   }
 
-  elections(): Promise<Reading<readonly ElectionSummary[]>> {
+  elections(): Promise<Reading<readonly Listed[]>> {
     return this.#read('elections', async (client) => {
       const all = await client.elections()
-      return all.ok ? { ok: true, value: all.value.elections } : all
+      if (!all.ok) return all
+      const { elections, administrators } = all.value
+      return { ok: true, value: elections.map((one, i) => ({ ...one, administrator: administrators[i]! })) }
     })
   }
 

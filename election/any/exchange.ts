@@ -82,15 +82,22 @@ export function exchangeUuid(election: string, number: number): string {
   return base58Digits(bigEndian(sha256(`psephos/exchange/1|${election}|${number}`)), UUID_LENGTH)
 }
 
-/** Finds the exchanges in a list of elections by their uuids, each with the uuid of its election. Only the question of an exchange proves what it is. */
-export function exchangesAmong(uuids: readonly string[]): ReadonlyMap<string, string> {
-  const all = new Set(uuids)
+/**
+ * Finds what seem to be the exchanges in a list of elections, each with the uuid of its election. Any
+ * administrator can use their uuids, so pass each election's administrator too. This is enough to arrange a
+ * list. Only the records show which exchanges count.
+ */
+export function exchangesAmong(
+  uuids: readonly string[],
+  administrators: readonly string[] = [],
+): ReadonlyMap<string, string> {
+  const all = new Map(uuids.map((uuid, i) => [uuid, administrators[i]]))
   const found = new Map<string, string>()
   for (const election of uuids)
     for (let number = 0; ; number++) {
       const uuid = exchangeUuid(election, number)
       if (!all.has(uuid)) break
-      found.set(uuid, election)
+      if (all.get(uuid) === all.get(election)) found.set(uuid, election)
     }
   return found
 }

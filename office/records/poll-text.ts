@@ -5,7 +5,7 @@ import { isPaperMissing, pollFigures, recordFigures, waitingText } from '../../c
 import type { Counts } from '../../election/index.ts'
 import { addCounts } from '../../election/index.ts'
 import type { ElectionDraft, ElectionSummary, PaperTotals } from '../../ledger/index.ts'
-import { isPollId, pollIdIn } from '../../ledger/index.ts'
+import { electorateUuid, isPollId, pollIdIn } from '../../ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { localTime } from '../local-time.ts'
 import { pairs, table, toIntegers } from '../text.ts'
@@ -24,11 +24,15 @@ export async function pollOf(client: Client, id: string): Promise<CertifiedPoll 
 /** Finds elections that seem to belong to one poll, in the order of their first ones. Only {@link pollOf} verifies it. */
 export function pollsAmong(
   elections: readonly ElectionSummary[],
+  administrators: readonly string[],
 ): readonly { readonly poll: string; readonly elections: readonly string[] }[] {
   const polls = new Map<string, string[]>()
-  for (const { uuid } of elections) {
+  const owners = new Map(elections.map(({ uuid }, i) => [uuid, administrators[i]]))
+  for (const [uuid, owner] of owners) {
     const id = pollIdIn(uuid)
-    if (id !== undefined) polls.set(id, [...(polls.get(id) ?? []), uuid])
+    // Any administrator can use the uuid of an electorate.
+    if (id === undefined || owners.get(electorateUuid(id, 0)) !== owner) continue
+    polls.set(id, [...(polls.get(id) ?? []), uuid])
   }
   return [...polls].flatMap(([poll, uuids]) => (uuids.length > 1 ? [{ poll, elections: uuids }] : []))
 }

@@ -60,10 +60,15 @@ export function listScreen(words: Words, listed: Listed): Screen {
 
 /** Puts the newest elections first. */
 export function entriesOf(listed: Listed): readonly Entry[] {
-  const { elections } = listed
+  const { elections, administrators } = listed
   const polls = pollsAmong(listed)
   const byId = new Map<string, ElectionSummary[]>()
-  const exchanges = [...exchangesAmong(elections.map(({ uuid }) => uuid))]
+  const exchanges = [
+    ...exchangesAmong(
+      elections.map(({ uuid }) => uuid),
+      administrators,
+    ),
+  ]
   const hidden = new Set(exchanges.map(([exchange]) => exchange))
   for (const election of elections.filter(({ uuid }) => !hidden.has(uuid))) {
     // An ordinary election can have the id of a poll as its uuid.

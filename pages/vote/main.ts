@@ -62,7 +62,8 @@ const visit: Visit = createVisit({
   enrolments: {
     open: async (election, exchange) => {
       const isExchanged =
-        exchange !== undefined || (await hasExchange(election, async () => (await visit.voter()).elections()))
+        exchange !== undefined ||
+        (await hasExchange(election, async (uuid) => (await visit.voter()).exchanges?.(uuid) ?? []))
       if (!isExchanged && !needsEnrolment(site, election)) return undefined
       const { openEnrolment } = await loadedEnrolment()
       return openEnrolment(visit, election, {

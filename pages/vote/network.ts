@@ -14,7 +14,7 @@ export { parseLetterLink }
 /** The client of a page that has a network, which the page for drafts has not. */
 export type NetworkClient = VotersClient &
   LogInVoter &
-  Pick<Voter, 'prepareExchange'> & {
+  Pick<Voter, 'exchanges' | 'prepareExchange'> & {
     /** Given out here, because a later part of the page that imported the client would split its script in two. */
     readonly doubtsIn: typeof doubtsIn
     /** Makes the code with which a voter gives up the credential at a polling station, to vote on paper there. */

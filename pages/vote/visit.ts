@@ -64,8 +64,8 @@ export type VotersClient = Pick<
   Voter,
   'elections' | 'election' | 'ballotOf' | 'prepare' | 'resume' | 'find' | 'check' | 'verify'
 > &
-  // A draft that people try has no trustees yet.
-  Partial<Pick<Voter, 'custody'>> & {
+  // A draft that people try has no trustees or exchanges yet.
+  Partial<Pick<Voter, 'custody' | 'exchanges'>> & {
     readonly methodOf: MethodOf
     /** Returns the hash under which this device stores the ballots of a voting code. */
     ownerOf(code: string): string

@@ -30,14 +30,15 @@ interface Certificate {
 export function electionsView(
   read: Read<{
     readonly elections: readonly ElectionSummary[]
+    readonly administrators?: readonly string[]
     readonly omitted?: number
     readonly height: number
     readonly time: number
   }>,
 ): object {
-  const { elections, omitted = 0, height, time } = read.value
+  const { elections, administrators, omitted = 0, height, time } = read.value
   return {
-    elections: summaryViews(elections),
+    elections: summaryViews(elections, administrators),
     height,
     time: isoTime(time),
     // A list that leaves out elections has no certificate. Each election has one at its own address.
@@ -47,8 +48,14 @@ export function electionsView(
 }
 
 /** The elections of the list. `exchangeFor` names the election for whose roll one exchanges credentials: nobody votes there. */
-function summaryViews(elections: readonly ElectionSummary[]): readonly object[] {
-  const exchanges = exchangesAmong(elections.map(({ uuid }) => uuid))
+function summaryViews(
+  elections: readonly ElectionSummary[],
+  administrators?: readonly string[],
+): readonly object[] {
+  const exchanges = exchangesAmong(
+    elections.map(({ uuid }) => uuid),
+    administrators,
+  )
   return elections.map(({ uuid, name, phase, opensAt, closesAt, ...rest }) => {
     const { roll, voted, ballots } = rest
     const [poll, exchangeFor] = [pollIdIn(uuid), exchanges.get(uuid)]

@@ -16,8 +16,7 @@ export async function lookAtLetters(state: State): Promise<void> {
 
 async function readLetters({ visit, election, exchange }: State): Promise<Letters | undefined> {
   const client = await clientOf(visit)
-  const own = (await client.elections()).filter(({ exchangeFor }) => exchangeFor === election.uuid)
-  return lettersIn(await Promise.all(own.map(({ uuid }) => client.election(uuid))), exchange)
+  return lettersIn(await client.exchanges(election.uuid), exchange)
 }
 
 type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>

@@ -1,5 +1,5 @@
 /** Decides whether the page needs its part for elections whose voters log in. All other voters load nothing of it. */
-import type { Election, ListedElection } from '../../../client/pages.ts'
+import type { Election } from '../../../client/pages.ts'
 import type { Site } from '../../site.ts'
 
 /** Where the browser keeps the keys (`keys.ts`). */
@@ -21,10 +21,10 @@ export function needsEnrolment(site: Pick<Site, 'enrolment'> | undefined, electi
 /** Whether voters with letters must exchange them before the election. Only asks about elections that have not opened. */
 export async function hasExchange(
   { phase, uuid }: Pick<Election, 'phase' | 'uuid'>,
-  list: () => Promise<readonly ListedElection[]>,
+  exchangesOf: (uuid: string) => Promise<readonly Election[]>,
 ): Promise<boolean> {
   if (phase !== 'draft' && phase !== 'frozen') return false
-  return (await list()).some(({ exchangeFor }) => exchangeFor === uuid)
+  return (await exchangesOf(uuid)).length > 0
 }
 
 function hasKey(election: string): boolean {

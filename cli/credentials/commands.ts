@@ -192,12 +192,16 @@ and this name only. Hand it in in such a way that the registrar knows that it co
       'omit',
       'issue',
     ])
-    .choice('--format <format>', 'the format of the lists with --missing issue (default: csv)', TABLE_FORMATS)
+    .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
     .addOption(votersPage(`with --missing issue: ${LINKS}`))
     .explain(`
 If an entry was altered, copied or handed in twice, or if its name is not on the list, the command names the file and
 the line and says what to do. Then it writes no roll. Without --missing issue, the same files give the same roll on
-every machine. So each registrar can collect alone, and sign the result.`)
+every machine. So each registrar can collect alone, and sign the result.
+
+An entry does not prove who made it, and a file can show another name than it enrols. So the command writes
+entries-matched.csv, which has the voter from your own list for each file and line. Compare this table, not
+the files, with the senders before you publish or sign the roll.`)
     .examples(
       'psephos credentials collect ./entries/*.csv --voters voters.csv --election UUID --out ./roll',
       'psephos credentials collect entries.json --voters voters.csv --election UUID --out ./roll --missing issue',

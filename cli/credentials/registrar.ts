@@ -11,6 +11,7 @@ import { type CollectOptions, collectRoll } from '../../office/voters/collect.ts
 import type { CredentialsOptions, IssuedFiles } from '../../office/voters/credentials.ts'
 import { generateCredentials } from '../../office/voters/credentials.ts'
 import { forgetCredentials } from '../../office/voters/forget.ts'
+import { MATCHES_SHOWN_MAX, matchRows } from '../../office/voters/matches.ts'
 import { generateTickets, type TicketsOptions } from '../../office/voters/tickets.ts'
 import type { Context } from '../context.ts'
 
@@ -66,8 +67,13 @@ export async function runCollect(
     )
   }
   const { files, ...made } = collected
+  const isShort = made.enrolled > 0 && made.enrolled <= MATCHES_SHOWN_MAX
   context.say(
     `${made.voters} of ${made.voters + made.omitted} voters are on the roll of election ${election}: ${made.enrolled} enrolled, ${made.issued} with credentials made here.`,
+    ...(isShort ? ['', table(matchRows(made.matches)), ''] : []),
+    'An entry does not prove who made it, and a file can show another name than it enrols.',
+    'Before you publish or sign the roll, check in the table that each file enrols only its sender.',
+    `  ${made.matchesFile}  CONFIDENTIAL: the table of the voters that each file enrols`,
     ...filesText(election, made.roll, files),
   )
   context.end({ ok: true, election, ...made, ...files })

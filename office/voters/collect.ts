@@ -25,6 +25,8 @@ import {
 } from './credentials.ts'
 import { Directory } from './directory.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
+import { type Match, warnOfSharedFiles, writeMatches } from './matches.ts'
+import { isTurnedRound } from './names.ts'
 import { warnOfWeights } from './roll.ts'
 import type { Voter, VoterList } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
@@ -42,6 +44,10 @@ export interface CollectedRoll {
   readonly issued: number
   readonly omitted: number
   readonly roll: string
+  /** The voter of each entry, in the order of the files. */
+  readonly matches: readonly Match[]
+  /** The path of the table with the matches. */
+  readonly matchesFile: string
   /** The credentials that were made for voters without an entry. */
   readonly files?: IssuedFiles
   readonly weights: WeightReport
@@ -58,7 +64,7 @@ export async function collectRoll(
   const linkOf = linksFor(options)
   const list = await votersIn(options.voters, options, desk)
   const { voters, lines, isWeighted } = list
-  const { accepted, faults, named } = judge(uuid, list, await readAll(files), desk)
+  const { accepted, faults, named, matches } = judge(options, list, await readAll(files), desk)
   const silent = voters.flatMap((voter, i) =>
     choice !== undefined || named.has(voter)
       ? []
@@ -84,23 +90,30 @@ export async function collectRoll(
   const written = issuedTo.length > 0 && {
     files: await writeIssued(out, table, made, { ...options, linkOf }),
   }
+  warnOfSharedFiles(matches, desk)
+  const roll = await writeRoll(out, entries, isWeighted)
   return {
     voters: entries.length,
     enrolled: enrolled.length,
     issued: issuedTo.length,
     omitted: voters.length - entries.length,
-    roll: await writeRoll(out, entries, isWeighted),
+    roll,
+    matches,
+    matchesFile: await writeMatches(out, matches, options.format),
     ...written,
     weights: warnOfWeights(entries, desk),
   }
 }
 
-/** Reads the entries of all files, and adds the file to the place of each. */
-async function readAll(files: readonly string[]): Promise<readonly EnrolmentEntry[]> {
-  const all: EnrolmentEntry[] = []
+interface FiledEntry extends EnrolmentEntry {
+  readonly file: string
+}
+
+async function readAll(files: readonly string[]): Promise<readonly FiledEntry[]> {
+  const all: FiledEntry[] = []
   for (const file of files)
-    for (const { place, enrolment } of await readBytesAs(file, ENROLMENTS_BYTES_MAX, readEnrolments))
-      all.push({ place: `${file}: ${place}`, enrolment })
+    for (const entry of await readBytesAs(file, ENROLMENTS_BYTES_MAX, readEnrolments))
+      all.push({ ...entry, file })
   return all
 }
 
@@ -114,12 +127,13 @@ interface Judgement {
   readonly accepted: ReadonlyMap<Voter, Accepted>
   readonly faults: readonly string[]
   readonly named: ReadonlySet<Voter>
+  readonly matches: readonly Match[]
 }
 
 function judge(
-  uuid: string,
+  { election: uuid, hiddenRows }: CollectOptions,
   { voters }: VoterList,
-  entries: readonly EnrolmentEntry[],
+  entries: readonly FiledEntry[],
   desk: Desk,
 ): Judgement {
   const known = new Directory(voters)
@@ -128,7 +142,10 @@ function judge(
   const owners = new Map<string, string>()
   const faults: string[] = []
   const named = new Set<Voter>()
-  for (const [i, { place, enrolment }] of entries.entries()) {
+  const matches: Match[] = []
+  for (const [i, entry] of entries.entries()) {
+    const { file, enrolment, isHidden = false } = entry
+    const place = `${file}: ${entry.place}`
     if (i > 0 && i % PROGRESS_EVERY === 0) desk.progress(`entries: ${i} verified`)
     if (enrolment === undefined) {
       faults.push(
@@ -148,14 +165,32 @@ function judge(
       continue
     }
     named.add(voter)
-    const fault = faultOf(uuid, enrolment, accepted.get(voter), owners.get(toHex(credential)))
+    const fault =
+      faultOfSight(name, isHidden && hiddenRows !== 'keep') ??
+      faultOf(uuid, enrolment, accepted.get(voter), owners.get(toHex(credential)))
     if (fault !== undefined) faults.push(`${place}: ${fault}`)
     else {
       accepted.set(voter, { place, enrolment })
       owners.set(toHex(credential), name)
+      const { id, email } = voter
+      matches.push({ file, place: entry.place, name: voter.name, ...(id && { id }), ...(email && { email }) })
     }
   }
-  return { accepted, faults, named }
+  return { accepted, faults, named, matches }
+}
+
+/** Says why a clerk who opens the file does not see the entry as it is. */
+function faultOfSight(name: string, isHidden: boolean): string | undefined {
+  if (isHidden)
+    return (
+      'this row is hidden, and it has an entry; ask the voter for a file with only their own entry. ' +
+      'If you hid the row yourself, show it or add --hidden-rows keep'
+    )
+  if (!isTurnedRound(name)) return undefined
+  return (
+    'the name has a mark that changes the direction of the text, so it can look like another name; ' +
+    'ask the voter to enrol again, and to type the name without copying it'
+  )
 }
 
 /** Says what is wrong with an entry of a voter on the list. `earlier` is another entry of the same voter; `owner` is another voter with the same credential. */

@@ -31,6 +31,8 @@ export interface EnrolmentEntry {
   /** `line 3`, or `entry 3` in a JSON list. */
   readonly place: string
   readonly enrolment: Enrolment | undefined
+  /** Whether a workbook hides the row. */
+  readonly isHidden?: boolean
 }
 
 const CREDENTIAL_BYTES = 32
@@ -110,7 +112,11 @@ function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
     rows
       .slice(top + 1)
       .filter(({ cells }) => !isHeadingOfEntries(cells))
-      .map(({ number, cells }) => ({ place: `line ${number}`, enrolment: ofRow(cells, nameAt) })),
+      .map(({ number, cells, isHidden }) => ({
+        place: `line ${number}`,
+        enrolment: ofRow(cells, nameAt),
+        ...(isHidden && { isHidden }),
+      })),
   )
 }
 

@@ -1,6 +1,6 @@
 /**
- * Deletes the private files that `credentials.ts` wrote into a directory, and any letters there, after the letters are posted.
- * The public roll and all other files stay.
+ * Deletes the private files that `credentials.ts` and `matches.ts` wrote into a directory, and any letters
+ * there, after the letters are posted. The public roll and all other files stay.
  */
 import { open, readdir, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
@@ -10,6 +10,7 @@ import type { Desk } from '../desk.ts'
 import { OfficeError } from '../error.ts'
 import { unreadable } from '../files.ts'
 import { LETTERS_HEAD_BYTES, LETTERS_MARK } from '../letters/page.ts'
+import { MATCHES_FILES } from './matches.ts'
 
 const CREDENTIALS: readonly string[] = ['credentials.csv', 'credentials.xlsx']
 const REGISTERS: readonly string[] = [
@@ -31,7 +32,8 @@ export async function codesIn(directory: string): Promise<readonly string[]> {
   const { lists, single } = await privateFilesOf(directory, true)
   const voters = join(directory, 'voters')
   const hasOthers = (await readdir(voters).catch(() => [])).length > single.length
-  return [...(hasOthers || single.length === 0 ? single : [voters]), ...lists]
+  const codes = lists.filter((path) => !MATCHES_FILES.includes(basename(path)))
+  return [...(hasOthers || single.length === 0 ? single : [voters]), ...codes]
 }
 
 /** Finds the files that say which voter has which credential. */
@@ -99,7 +101,7 @@ async function privateFilesOf(
   for (const entry of entries) {
     const path = join(directory, entry.name)
     if (!entry.isFile()) continue
-    const isList = CREDENTIALS.includes(entry.name) || (REGISTERS.includes(entry.name) && !keepRegister)
+    const isList = [...CREDENTIALS, ...MATCHES_FILES, ...(keepRegister ? [] : REGISTERS)].includes(entry.name)
     if (isList || (entry.name.endsWith('.html') && (await isLetters(path)))) lists.push(path)
   }
   const voters = join(directory, 'voters')

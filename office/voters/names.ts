@@ -9,6 +9,15 @@ export function cleanName(name: string): string {
   return name.normalize('NFC').replace(UNSEEN, '').replace(/\s+/gu, ' ').trim()
 }
 
+/**
+ * Whether a mark shows letters or digits in reverse order. Telephones put the mark for left to right around
+ * copied numbers, where it changes nothing.
+ */
+export function isTurnedRound(name: string): boolean {
+  const hasRightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/.test(name)
+  return name.includes('\u202e') || (name.includes('\u202d') && hasRightToLeft)
+}
+
 /** Returns the same text for all spellings of a name: blanks, capitals, width, accents, joiners and apostrophes do not count. */
 export function nameKey(name: string): string {
   return cleanName(name)

@@ -9,6 +9,7 @@ import { createHmac } from 'node:crypto'
 import { access, constants, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { toHex } from '../../base/index.ts'
+import { type Exchange, isReserveOf } from '../../election/any/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import { exists } from '../../node/home/home.ts'
 import type { Desk } from '../desk.ts'
@@ -79,6 +80,17 @@ export async function fixRegisters(
   if (!mayFixRegister(record)) warn('the voting has begun')
   else if (!(await canNote(key))) warn(`${key}.registers cannot be written`)
   else await replaceFile(`${key}.registers`, `${[...notes, ...added].join('\n')}\n`, 0o600)
+}
+
+/**
+ * Returns the exchange of each group that is not abandoned, or else its reserve. The register of the other
+ * one could have the same voters beside other tickets.
+ */
+export function heldExchanges<T extends Pick<ElectionRecord, 'phase'>>(
+  exchanges: readonly (Exchange & { readonly read: { readonly record: T } })[],
+): readonly T[] {
+  const live = exchanges.filter(({ read }) => read.record.phase !== 'abandoned')
+  return live.filter((one) => !live.some((first) => isReserveOf(one, first))).map(({ read }) => read.record)
 }
 
 /** Returns the fingerprints that were noted for the accepted rolls of these elections. */

@@ -21,7 +21,7 @@ import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
-import { fingerprintOf, fixedRegisters } from './fixed-registers.ts'
+import { fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
 import { listed, type PaperVoter, readPaperVoters } from './paper-voters.ts'
 import { readRegister } from './register.ts'
 import type { VoterOptions } from './voter-list.ts'
@@ -137,7 +137,7 @@ export async function checkRegisters(
 ): Promise<readonly string[]> {
   if (files.length === 0) return []
   const { record } = election
-  const exchanges = orFail(await client.exchanges(election)).map(({ read }) => read.record)
+  const exchanges = heldExchanges(orFail(await client.exchanges(election)))
   const fixed = await fixedRegisters(key, [record, ...exchanges])
   if (fixed.size === 0 || despiteRegister)
     return [

@@ -1,0 +1,19 @@
+/** The maker of codes prepares a second register, with other names, for an exchange that is not held. */
+import { strict as assert } from 'node:assert'
+import type { Exchange } from '../../../election/any/index.ts'
+import type { ElectionRecord } from '../../../ledger/index.ts'
+import { heldExchanges } from '../../../office/voters/fixed-registers.ts'
+
+function held(...phases: readonly ElectionRecord['phase'][]): readonly number[] {
+  const exchanges = phases.map((phase, number) => ({
+    ...({ weight: 1n, group: number >> 1, isReserve: number % 2 === 1 } as unknown as Exchange),
+    read: { record: { phase, number } },
+  }))
+  return heldExchanges(exchanges).map(({ number }) => number)
+}
+
+describe('the registers that a strike accepts', () => {
+  it('are not those of an unused reserve or an abandoned exchange', () => {
+    assert.deepEqual(held('tallied', 'frozen', 'abandoned', 'tallied'), [0, 3])
+  })
+})

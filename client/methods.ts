@@ -19,7 +19,8 @@ export {
   readValidators as validators,
 } from './questions/offices.ts'
 export { readPoll as poll, readResult as result } from './questions/results.ts'
-export { readElection as election, readTransaction as transaction } from './reads.ts'
+export { readTransaction as transaction } from './reads.ts'
+export { askWithExchanges as election } from './records/awaited.ts'
 export { readRecords as records } from './records/read.ts'
 export { readStruckOff as struckOff } from './records/struck-off.ts'
 export { resumeBallot as resume } from './voting/cast.ts'

@@ -25,6 +25,14 @@ export interface Trust {
 export interface ElectionWithCeremony {
   readonly record: ElectionRecord
   readonly ceremony: Ceremony
+  /** Only while the count waits for tickets: the exchanges whose trustees open them. */
+  readonly exchanges?: readonly ExchangeCeremony[]
+}
+
+/** The key ceremony of an exchange, with the number of that exchange among those of its election. */
+export interface ExchangeCeremony {
+  readonly number: number
+  readonly ceremony: Ceremony
 }
 
 /** An election as certified by a quorum. */

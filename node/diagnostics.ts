@@ -1,6 +1,6 @@
 /** The report that `psephos status` shows, as JSON. A node makes it about itself, so other nodes never rely on it. */
 import { present, toHex } from '../base/index.ts'
-import { missingNames, waitingText } from '../client/index.ts'
+import { awaitedExchanges, missingNames, waitingText } from '../client/index.ts'
 import type { HeightReport } from '../consensus/index.ts'
 import {
   convictionOf,
@@ -186,15 +186,20 @@ export function waitingElectionsOf(
   records: readonly ElectionRecord[] = elections(state),
 ): readonly WaitingElection[] {
   const found: WaitingElection[] = []
-  for (const phase of ['decrypting', 'draft'] as const)
+  for (const phase of ['decrypting', 'sorting', 'draft'] as const)
     for (const record of records) {
       if (record.phase !== phase) continue
       if (found.length >= MAX_WAITING_ELECTIONS) return found
       const { uuid, name } = record.draft
       const ceremony = electionCeremony(state, uuid)
-      const waiting = ceremony && waitingText({ record, ceremony })
-      if (ceremony === undefined || waiting === undefined) continue
-      found.push({ uuid, name, phase, waiting, missing: missingNames({ record, ceremony }) })
+      if (ceremony === undefined) continue
+      const exchanges = awaitedExchanges(record).flatMap((exchange) => {
+        const held = electionCeremony(state, exchange.uuid)
+        return held === undefined ? [] : [{ number: exchange.number, ceremony: held }]
+      })
+      const election = { record, ceremony, exchanges }
+      const waiting = waitingText(election)
+      if (waiting !== undefined) found.push({ uuid, name, phase, waiting, missing: missingNames(election) })
     }
   return found
 }

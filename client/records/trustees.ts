@@ -23,6 +23,9 @@ import { keyHolder, type Offices } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
 import { isoTime } from '../time.ts'
 import type { ElectionWithCeremony } from '../types.ts'
+import { missingForTickets } from './awaited.ts'
+
+export { awaitedExchanges, missingForTickets } from './awaited.ts'
 
 /** Names that a sentence lists. Further names are only counted. */
 const NAMED = 8
@@ -49,7 +52,7 @@ export interface TrusteeView {
 export function trusteeViews(election: ElectionWithCeremony): readonly TrusteeView[] {
   const { record, ceremony } = election
   const { draft } = record
-  const awaited = new Set(awaitedTrustees(record, ceremony))
+  const awaited = new Set(awaitedNow(election))
   const given = new Set(record.decryptions.map(({ owner }) => owner))
   const shuffles = record.mixing && new Set(record.mixing.shuffles.map(({ owner }) => owner))
   return allTrustees(draft).map(({ name, publicKey }, place) => {
@@ -67,8 +70,14 @@ export function trusteeViews(election: ElectionWithCeremony): readonly TrusteeVi
 }
 
 /** Names of the trustees that the election waits for. */
-export function missingNames({ record, ceremony }: ElectionWithCeremony): readonly string[] {
-  return awaitedTrustees(record, ceremony).map((place) => nameAt(record.draft, place))
+export function missingNames(election: ElectionWithCeremony): readonly string[] {
+  return awaitedNow(election).map((place) => nameAt(election.record.draft, place))
+}
+
+/** The places of the trustees that the election waits for. */
+function awaitedNow(election: ElectionWithCeremony): readonly number[] {
+  const { mandatory, members } = missingForTickets(election)
+  return [...awaitedTrustees(election.record, election.ceremony), ...mandatory, ...members]
 }
 
 /** The ceremony, as programs receive it. `deadline` is when members that are still missing are left out; absent if the ceremony waits for none. */
@@ -107,7 +116,8 @@ export function partText(election: ElectionWithCeremony, place: number): string 
   const { record, ceremony } = election
   const role = roleOf(election, place)
   if (role === 'left-out' || record.phase === 'abandoned') return ''
-  const isAwaited = awaitedTrustees(record, ceremony).includes(place)
+  const isAwaited = awaitedNow(election).includes(place)
+  if (record.phase === 'sorting' && isAwaited) return 'opening of tickets awaited'
   if (record.phase === 'decrypting' || record.phase === 'tallied') {
     const owner = ownerOf(record.draft, ceremony, place)
     const isIn = (given: readonly { readonly owner: number }[] = []): boolean =>
@@ -188,10 +198,20 @@ export function ceremonyText(election: ElectionWithCeremony): string {
 export function waitingText(election: ElectionWithCeremony): string | undefined {
   const { record, ceremony } = election
   if (record.phase === 'decrypting') return decryptingText(election)
-  if (record.phase === 'sorting' && awaitsTickets(record))
-    return `waits for the trustees to open the tickets of voters who voted on paper: ${record.tickets?.waiting}`
+  if (record.phase === 'sorting' && awaitsTickets(record)) return ticketsText(election)
   if (record.phase !== 'draft') return undefined
   return ceremony.step === 'done' ? undefined : ceremonyText(election)
+}
+
+function ticketsText(election: ElectionWithCeremony): string {
+  const { mandatory, members, needed } = missingForTickets(election)
+  const count = election.record.tickets?.waiting
+  const text = `waits for the trustees to open the tickets of voters who voted on paper: ${count}`
+  const next: string[] = []
+  if (mandatory.length > 0) next.push(`${namesText(election, mandatory)} (mandatory)`)
+  if (members.length > 0) next.push(`${needed} of: ${namesText(election, members)}`)
+  else if (needed > 0) next.push(`${needed} of the trustees that are not mandatory`)
+  return next.length === 0 ? text : `${text}; the next step needs ${next.join(', and ')}`
 }
 
 function decryptingText(election: ElectionWithCeremony): string {

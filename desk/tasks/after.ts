@@ -1,6 +1,6 @@
 /** The tasks after the vote. */
 import { equalBytes } from '../../base/index.ts'
-import { missingNames } from '../../client/index.ts'
+import { missingForTickets, missingNames } from '../../client/index.ts'
 import { missingDecryptions, votersOnPaper } from '../../ledger/index.ts'
 import { paperStanding } from '../../office/records/paper-standing.ts'
 import { CONTEST_MS } from '../limits.ts'
@@ -27,9 +27,12 @@ const result: Rule = ({ election }) => {
   if (phase === 'tallied') return done('result')
   if (election === undefined || phase === undefined || !CLOSED.includes(phase))
     return blocked('result', 'not-closed')
-  const { mandatory, needed } = missingDecryptions(election.record, election.ceremony)
+  const isSorting = phase === 'sorting'
+  const { mandatory, needed } = isSorting
+    ? missingForTickets(election)
+    : missingDecryptions(election.record, election.ceremony)
   // While trustees shuffle rankings, the election waits for one of them at a time.
-  const isShuffled = (election.record.mixing?.turn ?? 0) === 0
+  const isShuffled = isSorting || (election.record.mixing?.turn ?? 0) === 0
   const missing = isShuffled ? mandatory.length + needed : 1
   const awaited = { names: missingNames(election), needed: missing, until: 0 }
   return { id: 'result', state: 'awaited', awaited }

@@ -178,7 +178,10 @@ export function whyNoResult(read: CertifiedElection): string {
     draft: opening,
     frozen: opening,
     open: `is open until ${localTime(draft.closesAt)}; there is no result before then`,
-    sorting: `is closed, and the ballots of voters who voted on paper are being removed from its board; ask again in a minute`,
+    sorting:
+      waiting !== undefined
+        ? `is closed and ${waiting}`
+        : `is closed, and the ballots of voters who voted on paper are being removed from its board; ask again in a minute`,
     decrypting: `is closed and ${waiting}; ask again when they have decrypted`,
     abandoned: `was abandoned: ${reason ?? 'no reason is given'}`,
     tallied: 'has no result',

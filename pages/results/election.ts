@@ -7,6 +7,7 @@ import {
   custodyOf,
   keyHolder,
   lacksPaperVotes,
+  missingForTickets,
   readDescription,
   recordFigures,
   trusteeViews,
@@ -135,10 +136,11 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
   if (turn !== 0) {
     const name = format.all(names([placeOfOwner(draft, ceremony, turn)]))
     lines.push(texts.awaitsShuffle(name, format.time(deadline)))
-  } else if (phase === 'decrypting') {
-    const { mandatory, members, needed } = missingDecryptions(record, ceremony)
+  } else if (phase === 'decrypting' || phase === 'sorting') {
+    const { mandatory, members, needed } =
+      phase === 'sorting' ? missingForTickets(read) : missingDecryptions(record, ceremony)
     if (mandatory.length > 0) lines.push(texts.awaitsMandatory(format.all(names(mandatory))))
-    if (needed > 0) lines.push(texts.awaitsMembers(format.number(needed), format.all(names(members))))
+    if (members.length > 0) lines.push(texts.awaitsMembers(format.number(needed), format.all(names(members))))
   }
   const isOver = phase === 'decrypting' || phase === 'tallied'
   if (isOver && (paper?.struck ?? 0) > 0 && agreedTotals(record) === undefined)
@@ -166,7 +168,7 @@ export function questionsSection(words: Words, questions: readonly AnyQuestion[]
 
 function keyHolders({ texts, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
   const { draft, phase } = read.record
-  const isCounting = phase === 'decrypting' || phase === 'tallied'
+  const isCounting = phase === 'sorting' || phase === 'decrypting' || phase === 'tallied'
   const names = allTrustees(draft).map((party) => holderText(keyHolder(party, genesis), custody))
   const holders = custodyOf(read, genesis)
   const parts = holders.alone.length === 0 ? texts.parts : { ...texts.parts, member: texts.wholeKey }

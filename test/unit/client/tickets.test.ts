@@ -68,7 +68,7 @@ describe('an election that waits for tickets', () => {
     closeElection(chain, ELECTION)
     const [text, waiting] = told()
     assert.match(text!, /and the count waits for that/)
-    assert.match(waiting!, /^waits for the trustees to open the tickets of voters who voted on paper: 1$/)
+    assert.match(waiting!, /^waits for the trustees to open the tickets of voters who voted on paper: 1; /)
     openTickets(chain)
     assert.match(told()[0]!, /^1 voter is struck off/)
   })

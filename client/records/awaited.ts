@@ -1,0 +1,59 @@
+/** Finds the trustees that an election waits for after its closing, also while they open tickets. */
+import { exchangeUuid } from '../../election/any/index.ts'
+import { type ElectionRecord, type MissingDecryptions, missingDecryptions } from '../../ledger/index.ts'
+import { PsephosError } from '../error.ts'
+import { type Reader, readElection } from '../reads.ts'
+import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '../types.ts'
+
+/** The exchanges with a batch of tickets that holds up the count. */
+export function awaitedExchanges({
+  draft,
+  phase,
+  tickets,
+}: ElectionRecord): readonly { readonly number: number; readonly uuid: string }[] {
+  const open = phase === 'sorting' ? (tickets?.open ?? []) : []
+  return open.map(({ exchange }) => ({ number: exchange, uuid: exchangeUuid(draft.uuid, exchange) }))
+}
+
+/** Reads an election with the ceremonies of its awaited exchanges. Leaves out those that cannot be read. */
+export async function askWithExchanges(reader: Reader, uuid: string): Promise<CertifiedElection> {
+  const read = await readElection(reader, uuid)
+  const exchanges: ExchangeCeremony[] = []
+  try {
+    for (const exchange of awaitedExchanges(read.record)) {
+      const { ceremony } = await readElection(reader, exchange.uuid)
+      exchanges.push({ number: exchange.number, ceremony })
+    }
+  } catch (error) {
+    if (!(error instanceof PsephosError)) throw error
+  }
+  return exchanges.length === 0 ? read : { ...read, exchanges }
+}
+
+/**
+ * The trustees that can take the next step of an open batch, by place. An exchange has the trustees of its
+ * election, but its ceremony can have left out others. So without that ceremony, members are only counted.
+ */
+export function missingForTickets({ record, ceremony, exchanges }: ElectionWithCeremony): MissingDecryptions {
+  const { draft, phase, tickets } = record
+  const open = phase === 'sorting' ? (tickets?.open ?? []) : []
+  const all = open.map((batch) => {
+    const known = exchanges?.find(({ number }) => number === batch.exchange)?.ceremony
+    const missing = (given: readonly { readonly owner: number }[]): MissingDecryptions => {
+      if (known !== undefined) return missingDecryptions({ draft, decryptions: given }, known)
+      // Mandatory trustees have the same owner numbers in every ceremony.
+      const byMandatory = given.filter(({ owner }) => owner <= draft.mandatoryTrustees.length)
+      const { mandatory, needed } = missingDecryptions({ draft, decryptions: byMandatory }, ceremony)
+      return { mandatory, members: [], needed: Math.max(0, needed - (given.length - byMandatory.length)) }
+    }
+    const shufflers = missing(batch.shuffles)
+    return shufflers.mandatory.length + shufflers.needed > 0 ? shufflers : missing(batch.decryptions)
+  })
+  const distinct = (places: readonly number[]): readonly number[] =>
+    [...new Set(places)].sort((a, b) => a - b)
+  return {
+    mandatory: distinct(all.flatMap(({ mandatory }) => mandatory)),
+    members: distinct(all.flatMap(({ members }) => members)),
+    needed: Math.max(0, ...all.map(({ needed }) => needed)),
+  }
+}

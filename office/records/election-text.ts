@@ -95,6 +95,11 @@ export function electionJson(
   }
 }
 
+/** The ledger's reason names only the missing roll, which a trustee can have caused. */
+const LATE_EXCHANGE =
+  'Registrars cannot make the roll before the exchanges are decrypted. ' +
+  'psephos records EXCHANGE shows when each trustee decrypted.'
+
 export function electionText(
   read: CertifiedElection,
   genesis: CertifiedGenesis,
@@ -146,6 +151,7 @@ export function electionText(
           'These exchanges make the roll, ' +
             'so that registrars do not learn who votes unless the trustees help them (psephos roll exchange).',
           indent(exchangesTable(exchanges)),
+          ...(phase === 'abandoned' && roll === undefined ? [LATE_EXCHANGE] : []),
         ]
   return [pairs(known), ...before, '', indent(people), '', ...dangers, ...facts, ...questions].join('\n')
 }

@@ -13,6 +13,7 @@ import {
   ticketsHash,
 } from '../client/index.ts'
 import { sign } from '../crypto/index.ts'
+import { Line } from '../web/index.ts'
 import { type Book, type Entered, entryId } from './book.ts'
 import { type EntryCheck, type Identified, readEntry } from './entry.ts'
 import { RefusedEntry } from './error.ts'
@@ -82,8 +83,8 @@ export class EnrolmentDesk {
     keys: PERSONS_REMEMBERED,
   })
   readonly #references: References
-  #entries = 0
-  #logIns = 0
+  readonly #entries = lineOf(WAITING_MAX)
+  readonly #logIns = lineOf(LOG_INS_MAX)
 
   constructor(parts: DeskParts) {
     this.#parts = parts
@@ -113,14 +114,14 @@ export class EnrolmentDesk {
    * Takes the provider's answer. Returns the address with the token or its reference, or with the reason why there is
    * none. `query` begins with a question mark.
    */
-  async loggedIn(query: string): Promise<string> {
+  async loggedIn(query: string, host = ''): Promise<string> {
     const { passages, provider } = this.#parts
     const passage = passages.open(new URLSearchParams(query).get('state') ?? '')
     if (passage === undefined)
       throw new RefusedEntry('not-logged-in', 'it was not begun at this desk, or took too long')
     const { returnTo } = passage
-    if (this.#logIns >= LOG_INS_MAX) return `${returnTo}#log-in-refused=busy`
-    this.#logIns++
+    const leave = await this.#logIns.enter(host)
+    if (leave === undefined) return `${returnTo}#log-in-refused=busy`
     try {
       const token = await provider.token(new URL(query, this.#redirect), passage)
       if (passage.isByReference !== true) return `${returnTo}#log-in=${token}`
@@ -128,7 +129,7 @@ export class EnrolmentDesk {
     } catch (error) {
       return `${returnTo}#log-in-refused=${refusalOf(error).code}`
     } finally {
-      this.#logIns--
+      leave()
     }
   }
 
@@ -157,10 +158,10 @@ export class EnrolmentDesk {
   }
 
   /** Enters what a device hands in after a log-in. The receipt is given when the entry is on the disk. */
-  async enter(body: unknown): Promise<EntryReceipt> {
+  async enter(body: unknown, host = ''): Promise<EntryReceipt> {
     const { check, book, now, onEntry, clientId } = this.#parts
     this.#requireOpen(LATE_ENTRY_MS)
-    const identified = await this.#identify(body)
+    const identified = await this.#identify(body, host)
     const { entry, nonce, person, at, client } = identified
     const { place } = person
     if (!book.has(place, nonce, at)) {
@@ -188,8 +189,8 @@ export class EnrolmentDesk {
   }
 
   /** Says whether an entry stands in the name of a log-in, and whether it is this one. */
-  async standing(body: unknown): Promise<{ readonly enrolled: boolean; readonly isOwn: boolean }> {
-    const { nonce, person } = await this.#identify(body)
+  async standing(body: unknown, host = ''): Promise<{ readonly enrolled: boolean; readonly isOwn: boolean }> {
+    const { nonce, person } = await this.#identify(body, host)
     const standing = this.#parts.book.standing(person.place)
     return { enrolled: standing !== undefined, isOwn: standing === nonce }
   }
@@ -205,13 +206,13 @@ export class EnrolmentDesk {
     if (now() > closesAt + lateMs) throw new RefusedEntry('not-open', 'enrolment is over')
   }
 
-  async #identify(body: unknown): Promise<Identified> {
+  async #identify(body: unknown, host: string): Promise<Identified> {
     const { check, keys, now } = this.#parts
     const entry = readEntry(body)
     if (!entry.ok) throw RefusedEntry.of(entry.error)
-    if (this.#entries >= WAITING_MAX)
+    const leave = await this.#entries.enter(host)
+    if (leave === undefined)
       throw new RefusedEntry('busy', 'many people are enrolling now; try again in a minute')
-    this.#entries++
     try {
       if (!keys.keys.mayKnow(entry.value.token))
         await keys.read().catch(() => {
@@ -227,7 +228,7 @@ export class EnrolmentDesk {
         throw new RefusedEntry('token-invalid', 'the log-in is too old; a new one is needed')
       return identified.value
     } finally {
-      this.#entries--
+      leave()
     }
   }
 
@@ -238,6 +239,11 @@ export class EnrolmentDesk {
     const signature = toHex(sign(receiptBytes(network, election, signed), key.privateKey))
     return { ...signed, key: publicPart(key), signature }
   }
+}
+
+/** One host may have all places, as a proxy does. When they are taken, hosts get the free ones in turn. */
+function lineOf(places: number): Line {
+  return new Line({ atOnce: places, atOncePerHost: places, waiting: places, waitingPerHost: places })
 }
 
 function publicPart({ privateKey: _, ...key }: DeskSigner): DeskKey {

@@ -5,10 +5,11 @@
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
-import fastify, { type FastifyInstance, type FastifyReply } from 'fastify'
+import type { Readable } from 'node:stream'
+import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
 import type { Logger } from '../node/log.ts'
 import { OfficeError } from '../office/error.ts'
-import { type HttpAddress, readCertificate, shareSockets } from '../web/index.ts'
+import { type HttpAddress, hostOfIp, readCertificate, shareSockets } from '../web/index.ts'
 import type { DayCount } from './day-count.ts'
 import type { EnrolmentDesk } from './desk.ts'
 import { RefusedEntry, STATUS } from './error.ts'
@@ -50,7 +51,6 @@ export async function startServer(
   const path = new URL(options.address).pathname
   const tls = await startTls(options, logger)
   const app = fastify({
-    bodyLimit: ENTRY_BYTES_MAX,
     forceCloseConnections: true,
     rewriteUrl: ({ url = '/' }) => (path !== '/' && url.startsWith(path) ? url.slice(path.length - 1) : url),
     serverFactory: (handler) => {
@@ -95,13 +95,7 @@ function defineAddresses(app: FastifyInstance, desk: EnrolmentDesk, count: DayCo
   }
   // The body is JSON whatever its type says: browsers send plain text without asking first.
   app.removeAllContentTypeParsers()
-  app.addContentTypeParser('*', { parseAs: 'string' }, (_request, body, done) => {
-    try {
-      done(null, JSON.parse(String(body)))
-    } catch {
-      done(new RefusedEntry('malformed', 'the body is no JSON'))
-    }
-  })
+  app.addContentTypeParser('*', (_request: FastifyRequest, body: Readable) => readJson(body))
   app.addHook('onRequest', async (_request, reply) => void reply.headers(HEADERS))
   app.setNotFoundHandler((_request, reply) => reply.code(404).send({ error: 'there is no such address' }))
   app.setErrorHandler((error: Error & { readonly statusCode?: number }, _request, reply) => {
@@ -145,15 +139,36 @@ function defineAddresses(app: FastifyInstance, desk: EnrolmentDesk, count: DayCo
   })
   app.get('/logged-in', async (request, reply) => {
     const { url } = request
-    return reply.redirect(await desk.loggedIn(url.slice(url.indexOf('?'))), 303)
+    return reply.redirect(await desk.loggedIn(url.slice(url.indexOf('?')), hostOf(request)), 303)
   })
   app.post('/token', async (request) => desk.token(request.body))
   app.post('/entries', async (request) => {
-    const receipt = await desk.enter(request.body)
+    const receipt = await desk.enter(request.body, hostOf(request))
     count.add('entries')
     return receipt
   })
-  app.post('/standing', (request) => desk.standing(request.body))
+  app.post('/standing', (request) => desk.standing(request.body, hostOf(request)))
+}
+
+function hostOf({ socket }: FastifyRequest): string {
+  return hostOfIp(socket.remoteAddress ?? '')
+}
+
+/** Copies the parts into one buffer. Kept apart, parts of one byte would need many times their size. */
+async function readJson(body: Readable): Promise<unknown> {
+  let bytes = Buffer.alloc(0)
+  let length = 0
+  try {
+    for await (const part of body.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
+      const end = length + part.length
+      if (end > ENTRY_BYTES_MAX) throw new RefusedEntry('malformed', 'the request is malformed or too long')
+      if (end > bytes.length) bytes = Buffer.concat([bytes], Math.min(2 * end, ENTRY_BYTES_MAX))
+      length += part.copy(bytes, length)
+    }
+    return JSON.parse(bytes.toString('utf8', 0, length))
+  } catch (error) {
+    throw error instanceof RefusedEntry ? error : new RefusedEntry('malformed', 'the body is no JSON')
+  }
 }
 
 /** Serves with the certificate of the settings, and uses a renewed one without a restart. */

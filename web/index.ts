@@ -1,10 +1,11 @@
 /** Serves the web pages, and answers the questions of browsers and other software. */
-export { shareSockets } from '../network/index.ts'
+export { hostOfIp, shareSockets } from '../network/index.ts'
 export { parseSite, SITE_FILE, type Site } from '../pages/index.ts'
 export { type CertificateFault, readCertificate } from './certificate.ts'
 export { WebError } from './error.ts'
 export { GENESIS_FILE, type SiteFile, type SiteOptions, siteFiles } from './files.ts'
 export type { Headers } from './headers.ts'
+export { Line } from './line.ts'
 export { type HttpAddress, httpSockets, parseHttpListen } from './listen.ts'
 export { type RunningWeb, startWeb, type WebOptions } from './server.ts'
 export { PAGES_SETTINGS, type PagesSettings, pagesFaults } from './settings.ts'

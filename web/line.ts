@@ -3,6 +3,7 @@
  * refused at once, because the browser can ask another node.
  */
 import { assert } from '../base/index.ts'
+import { displace, type Holder } from '../network/index.ts'
 import { PATIENCE_MS } from './limits.ts'
 
 /** How many questions a line lets through, and how many wait. */
@@ -18,7 +19,7 @@ export interface LineLimits {
 /** Gives the place back for the next question. */
 export type Leave = () => void
 
-type Turn = (leave: Leave | undefined) => void
+type Turn = (hasPlace: boolean) => void
 
 /** A line with places for some questions at once. */
 export class Line {
@@ -28,8 +29,11 @@ export class Line {
   readonly #hosts = new Map<string, Set<Turn>>()
   /** The questions of each host that are answered now. */
   readonly #served = new Map<string, number>()
+  /** All waiting questions, the newest last. */
+  readonly #waiting = new Set<Holder>()
+  /** The questions that are answered now, and can lose their place. */
+  readonly #endable = new Set<Holder>()
   #answered = 0
-  #length = 0
 
   constructor(limits: LineLimits, patienceMs: number = PATIENCE_MS) {
     assert(limits.waitingPerHost <= limits.waiting, 'a host waits within the line')
@@ -39,30 +43,39 @@ export class Line {
 
   /** Number of questions that wait. */
   get length(): number {
-    return this.#length
+    return this.#waiting.size
   }
 
-  /** Resolves when it is this question's turn. Resolves to undefined if the line is full, the wait too long, or the signal aborted. */
-  enter(host: string, signal?: AbortSignal): Promise<Leave | undefined> {
-    const { waiting, waitingPerHost } = this.#limits
+  /**
+   * Resolves when it is this question's turn. Resolves to undefined if the wait is too long, the signal
+   * aborted, or the line full and this host has about as many waiting as any other. A question whose asker
+   * decides how long it takes gives `end`, which is called if another host gets its place.
+   */
+  enter(host: string, signal?: AbortSignal, end?: () => void): Promise<Leave | undefined> {
+    const { atOncePerHost, waiting, waitingPerHost } = this.#limits
     const ofHost = this.#hosts.get(host) ?? new Set<Turn>()
     if (signal?.aborted) return Promise.resolve(undefined)
-    if (this.#hasPlace(host)) return Promise.resolve(this.#place(host))
-    if (this.#length >= waiting || ofHost.size >= waitingPerHost) return Promise.resolve(undefined)
+    const isWithinShare = (this.#served.get(host) ?? 0) < atOncePerHost
+    if (this.#hasPlace(host) || (isWithinShare && displace(this.#endable, host) !== undefined))
+      return Promise.resolve(this.#place(host, end))
+    if (ofHost.size >= waitingPerHost) return Promise.resolve(undefined)
+    if (this.length >= waiting && displace(this.#waiting, host) === undefined)
+      return Promise.resolve(undefined)
     return new Promise((resolve) => {
-      const giveUp = (): void => turn(undefined)
+      const giveUp = (): void => turn(false)
+      const holder = { host, end: giveUp }
       const timer = setTimeout(giveUp, this.#patienceMs)
-      const turn: Turn = (leave) => {
+      const turn: Turn = (hasPlace) => {
         clearTimeout(timer)
         signal?.removeEventListener('abort', giveUp)
         ofHost.delete(turn)
         if (ofHost.size === 0) this.#hosts.delete(host)
-        this.#length--
-        resolve(leave)
+        this.#waiting.delete(holder)
+        resolve(hasPlace ? this.#place(host, end) : undefined)
       }
       signal?.addEventListener('abort', giveUp, { once: true })
       this.#hosts.set(host, ofHost.add(turn))
-      this.#length++
+      this.#waiting.add(holder)
     })
   }
 
@@ -71,17 +84,27 @@ export class Line {
     return this.#answered < atOnce && (this.#served.get(host) ?? 0) < atOncePerHost
   }
 
-  #place(host: string): Leave {
+  #place(host: string, end: (() => void) | undefined): Leave {
     this.#answered++
     this.#served.set(host, (this.#served.get(host) ?? 0) + 1)
     let isLeft = false
-    return () => {
-      if (isLeft) return
+    const free = (): void => {
       isLeft = true
+      this.#endable.delete(holder)
       this.#answered--
       const left = this.#served.get(host)! - 1
       if (left === 0) this.#served.delete(host)
       else this.#served.set(host, left)
+    }
+    const lose = (): void => {
+      free()
+      end?.()
+    }
+    const holder = { host, end: lose }
+    if (end !== undefined) this.#endable.add(holder)
+    return () => {
+      if (isLeft) return
+      free()
       this.#next()
     }
   }
@@ -94,17 +117,30 @@ export class Line {
       this.#hosts.delete(host)
       this.#hosts.set(host, turns)
       const [turn] = turns
-      turn?.(this.#place(host))
+      turn?.(true)
       return
     }
   }
+}
+
+/** The requests of one host with their bytes, the newest last. */
+interface Share {
+  readonly requests: Map<Held, number>
+  bytes: number
+}
+
+/** A request in memory. */
+export interface Held {
+  readonly host: string
+  /** Ends the request, because another host gets its room. */
+  readonly end: () => void
 }
 
 /** Counts the bytes of requests in memory, in all and for each host. */
 export class Room {
   readonly #most: number
   readonly #mostPerHost: number
-  readonly #hosts = new Map<string, number>()
+  readonly #hosts = new Map<string, Share>()
   #bytes = 0
 
   constructor(most: number, mostPerHost: number) {
@@ -112,21 +148,36 @@ export class Room {
     this.#mostPerHost = mostPerHost
   }
 
-  /** Takes room for some bytes; false if there is too little. */
-  take(host: string, bytes: number): boolean {
-    const ofHost = (this.#hosts.get(host) ?? 0) + bytes
-    if (ofHost > this.#mostPerHost || this.#bytes + bytes > this.#most) return false
-    this.#hosts.set(host, ofHost)
+  /**
+   * Takes room for more bytes of a request. In a full room, the host with the most bytes loses its newest
+   * request. False if this host would then have the most, or more than one host may.
+   */
+  take(request: Held, bytes: number): boolean {
+    const share = this.#hosts.get(request.host) ?? { requests: new Map<Held, number>(), bytes: 0 }
+    if (share.bytes + bytes > this.#mostPerHost) return false
+    while (this.#bytes + bytes > this.#most) {
+      let largest = share
+      for (const other of this.#hosts.values()) if (other.bytes > largest.bytes) largest = other
+      if (largest.bytes <= share.bytes + bytes) return false
+      const newest = [...largest.requests.keys()].at(-1)!
+      this.give(newest)
+      newest.end()
+    }
+    share.requests.set(request, (share.requests.get(request) ?? 0) + bytes)
+    share.bytes += bytes
+    this.#hosts.set(request.host, share)
     this.#bytes += bytes
     return true
   }
 
-  /** Gives room back that was taken. */
-  give(host: string, bytes: number): void {
-    const left = (this.#hosts.get(host) ?? 0) - bytes
-    assert(left >= 0, 'a host gives back what it took')
+  /** Gives back all room that a request still has. */
+  give(request: Held): void {
+    const share = this.#hosts.get(request.host)
+    const bytes = share?.requests.get(request)
+    if (share === undefined || bytes === undefined) return
+    share.requests.delete(request)
+    share.bytes -= bytes
     this.#bytes -= bytes
-    if (left === 0) this.#hosts.delete(host)
-    else this.#hosts.set(host, left)
+    if (share.requests.size === 0) this.#hosts.delete(request.host)
   }
 }

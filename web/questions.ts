@@ -79,12 +79,13 @@ export class Questions {
     }
     const closed = new AbortController()
     response.once('close', () => closed.abort())
-    let held = 0
-    const take = (bytes: number): boolean => {
-      const isTaken = this.#room.take(host, bytes)
-      if (isTaken) held += bytes
-      return isTaken
+    let isDisplaced = false
+    const end = (): void => {
+      isDisplaced = true
+      response.destroy()
     }
+    const held = { host, end }
+    const take = (bytes: number): boolean => !isDisplaced && this.#room.take(held, bytes)
     try {
       const body = await readBody(request, PROTOCOL_LIMITS[protocol].requestBytes, take)
       if (body === 'too-long') {
@@ -95,8 +96,11 @@ export class Questions {
       const isAnswered = body !== 'no-room' && (await this.#answer({ ...question, body }, response))
       if (!isAnswered) refuseBusy(response)
       return isAnswered ? 'done' : 'busy'
+    } catch (error) {
+      if (isDisplaced) return 'busy'
+      throw error
     } finally {
-      this.#room.give(host, held)
+      this.#room.give(held)
     }
   }
 
@@ -143,7 +147,7 @@ export class Questions {
   async #answer(question: Question, response: ServerResponse): Promise<boolean> {
     const { protocol, host, signal } = question
     if (LONG.has(protocol)) {
-      const leave = await this.#lines.long.enter(host, signal)
+      const leave = await this.#lines.long.enter(host, signal, () => response.destroy())
       if (leave === undefined) return false
       // The node has a rule of its own for those who read archives slowly.
       const timer = protocol === 'archive' ? undefined : setTimeout(() => response.destroy(), READING_MS)

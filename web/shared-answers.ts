@@ -15,6 +15,7 @@ export class SharedAnswers<T> {
   readonly #bytesOf: (answer: T) => number
   #bytes = 0
 
+  /** An answer for which `bytesOf` is infinite goes to those who wait for it, and is not kept. */
   constructor(ms: number, maxBytes: number, bytesOf: (answer: T) => number) {
     this.#ms = ms
     this.#maxBytes = maxBytes

@@ -92,7 +92,8 @@ export function createApi(reading: Reading): Api {
   const shared = new SharedAnswers<ApiAnswer>(
     API_SECONDS * 1000,
     MAX_API_BYTES,
-    ({ file }) => file.content.length,
+    // A stranger could cause a refusal, and all readers would get it.
+    ({ status, file }) => (status === 503 ? Number.POSITIVE_INFINITY : file.content.length),
   )
   const make = async (address: string): Promise<ApiAnswer> => {
     try {

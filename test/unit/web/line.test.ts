@@ -26,10 +26,12 @@ describe('the line of questions', () => {
     const waiting = ['a', 'a', 'a'].map((host) => line.enter(host))
     assert.equal(await line.enter('a'), undefined)
     waiting.push(line.enter('b'))
-    assert.equal(await line.enter('c'), undefined)
+    waiting.push(line.enter('b'))
+    assert.equal(await waiting.splice(2, 1)[0], undefined, 'the newest of the host with most')
+    assert.equal(await line.enter('b'), undefined)
     assert.equal(line.length, 4)
     leave?.()
-    for (const next of waiting) (await next)?.()
+    await Promise.all(waiting.map(async (next) => (await next)?.()))
     assert.ok(await line.enter('c'))
   })
 
@@ -65,13 +67,16 @@ describe('the line of questions', () => {
 describe('the room for requests', () => {
   it('has a limit for each host, and for all', () => {
     const room = new Room(10, 6)
-    assert.equal(room.take('a', 7), false)
-    assert.equal(room.take('a', 6), true)
-    assert.equal(room.take('b', 5), false)
-    assert.equal(room.take('b', 4), true)
-    room.give('a', 6)
-    assert.equal(room.take('b', 2), true)
-    assert.equal(room.take('a', 4), true)
+    const a = { host: 'a', end: assert.fail }
+    const b = { host: 'b', end: assert.fail }
+    assert.equal(room.take(a, 7), false)
+    assert.equal(room.take(a, 5), true)
+    assert.equal(room.take(b, 6), false)
+    assert.equal(room.take(b, 4), true)
+    room.give(a)
+    room.give(a)
+    assert.equal(room.take(b, 2), true)
+    assert.equal(room.take(a, 4), true)
   })
 
   it('holds the ballots of a school that votes at the same time', () => {

@@ -90,6 +90,7 @@ export function comparePeople(
   requireWhole(credentials, weights)
   const find = finderOf(list)
   const listed = new Set(list.flatMap(cellsOf))
+  const marks = new Set(list.flatMap(marksOf))
   const found = new Map<Voter, string>()
   const strangers: string[] = []
   const reweighted: string[] = []
@@ -103,7 +104,9 @@ export function comparePeople(
     }
     found.set(voter, credentials[i]!)
     const aliases = aliasesOf(person, voter)
-    if (aliases.some((alias) => listed.has(nameKey(alias)))) borrowers.push(labelOf(voter))
+    const isBorrowed =
+      aliases.some((alias) => listed.has(nameKey(alias))) || hasMarkOfAnother(person, voter, marks)
+    if (isBorrowed) borrowers.push(labelOf(voter))
     if (aliases.length > 0) aliased.push(`${labelOf(voter)}: ${aliases.join(', ')}`)
     if (voter.weight !== (exchange?.weight ?? weights.get(credentials[i]!))) reweighted.push(labelOf(voter))
   }
@@ -141,6 +144,20 @@ export function cellsOf({
 function aliasesOf({ id = '', email = '' }: Person, voter: Voter): readonly string[] {
   const own = cellsOf(voter)
   return [id, email].filter((text) => nameKey(text) !== '' && !own.includes(nameKey(text)))
+}
+
+/** Returns the keys of a person's name, number and address. */
+function marksOf(person: Person): readonly string[] {
+  return cellsOf({ ...person, others: [] })
+}
+
+/** Whether a line has another voter's name, number or address. It can also be this voter's house number. */
+function hasMarkOfAnother(
+  { id = '', email = '' }: Person,
+  voter: Voter,
+  marks: ReadonlySet<string>,
+): boolean {
+  return [id, email].map(nameKey).some((key) => marks.has(key) && !marksOf(voter).includes(key))
 }
 
 /** Fails unless the register has each credential of the roll once, and no other. */

@@ -154,15 +154,15 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
   const { voter: found, written: line } = row
   const isNamed = nameKey(found.name) === nameKey(line.name)
   const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
-  // With the registrar's own list, the line must have a cell of that voter. Without it, a number that the
-  // register lacks can be that of a namesake who was left out of the list of missing voters.
+  // The registrar's own list must have the line's number or address, or else its name. Without that list, a
+  // number that the register lacks can be that of a namesake who was left out of the list of missing voters.
   const isUnconfirmed =
     options.voters === undefined
       ? found.isSecret !== true &&
         marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key)) &&
         hasMark(found)
       : found.listed === undefined ||
-        !cellsOf({ ...line, others: [] }).some((key) => cellsOf(found.listed!).includes(key))
+        !(marks.length > 0 ? marks : [nameKey(line.name)]).some((key) => cellsOf(found.listed!).includes(key))
   const others = found.others.map((other) => other.credentialOf())
   return {
     name: line.name,

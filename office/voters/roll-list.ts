@@ -5,7 +5,7 @@ import { exchangeIn } from '../../election/any/index.ts'
 import type { RollEntry } from '../../election/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
-import { usageError } from '../error.ts'
+import { OfficeError, usageError } from '../error.ts'
 import {
   noteHolders,
   otherExchanges,
@@ -104,11 +104,24 @@ export async function compareWithList(
   const comparedRolls = holders === undefined ? [] : await requireOneGroupEach(holders, groups, desk)
   warnOfGaps(found, desk)
   if (signer !== undefined && record !== undefined) {
+    if (record.roll === undefined) await requireConsent(found, desk)
     const fingerprints = registers.map((register) => fingerprintOf(register, signer.pen))
     await fixRegisters(signer.key, record, hash, fingerprints, desk)
     if (holders !== undefined) await noteHolders(signer, holders, comparedRolls)
   }
   return { compared: 'people', people, registers }
+}
+
+/** Asks before a registrar signs a roll that lacks people, because an accepted roll cannot be changed. */
+async function requireConsent({ withoutTicket, omitted }: ComparedPeople, desk: Desk): Promise<void> {
+  const what = 'You are about to sign a roll without these voters. Nobody can add them once it is accepted.'
+  if (omitted.length + withoutTicket.length === 0) return
+  if (await (omitted.length > 0 ? desk.agrees(what) : desk.confirms([what]))) return
+  throw new OfficeError(
+    'not-confirmed',
+    'nothing was signed. Compare the roll with entries or evidence that you have collected yourself; ' +
+      'to sign without being asked, add --yes',
+  )
 }
 
 /** Says what the list of voters does not confirm. */

@@ -42,6 +42,8 @@ describe('a register', () => {
       )
     assert.throws(() => compare('4712'), { code: 'register-unfit' })
     compare('4711')
+    list[0]!.others.push('2')
+    assert.throws(() => compare('2'), { code: 'register-unfit' })
   })
 })
 

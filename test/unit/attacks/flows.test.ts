@@ -53,7 +53,8 @@ function signed(use: (roll: Roll, folder: string, signing: CommandRun) => Promis
       const file = `${publicCredentialsJson(b.aRoll(2), false)}\n`
       const sign = ['sign', uuid, file, '--voters', LIST, '--register', REGISTER]
       assert.match((await roll(...sign)).stderr, /people-differ/)
-      const signing = await roll(...sign, '--missing', 'omit')
+      assert.match((await roll(...sign, '--missing', 'omit')).stderr, /nothing was signed/)
+      const signing = await roll(...sign, '--missing', 'omit', '--yes')
       assert.match(signing.stdout, /is accepted/, signing.stderr)
       b.extend(chain, prepared.keys)
       await use(roll, folder, signing)

@@ -163,6 +163,8 @@ export class EnrolmentDesk {
     this.#requireOpen(LATE_ENTRY_MS)
     const identified = await this.#identify(body, host)
     const { entry, nonce, person, at, client } = identified
+    // A signature is valid with blanks in it, so another desk could inflate what this one stores and exports.
+    if (/\s/.test(entry.token)) throw new RefusedEntry('token-invalid', 'the token has blanks in it')
     const { place } = person
     if (!book.has(place, nonce, at)) {
       const isFromElsewhere = client !== clientId

@@ -92,3 +92,5 @@ export const BALLOTS_AT_ONCE = 64
 export const CAST_PAUSE_MS = 10_000
 /** Milliseconds without failed requests, after which the log mentions the next one. */
 export const FAILURE_LOG_MS: number = 10 * 60_000
+/** Maximum length of a claim that can find a person. Normalising a long run of accents takes quadratic time. */
+export const CLAIM_LENGTH_MAX = 512

@@ -5,6 +5,7 @@
 import type { Voter, VoterList } from '../office/index.ts'
 import { headingKey } from '../office/reading/headings.ts'
 import { cleanName } from '../office/voters/names.ts'
+import { CLAIM_LENGTH_MAX } from './limits.ts'
 
 /** What the provider says about a person. */
 export type Claims = Readonly<Record<string, unknown>>
@@ -114,5 +115,6 @@ function readerOf(
 function claimText(claims: Claims, claim: string): string {
   const value = claims[claim]
   const single: unknown = Array.isArray(value) && value.length === 1 ? value[0] : value
-  return typeof single === 'string' || typeof single === 'number' ? String(single) : ''
+  const text = typeof single === 'string' || typeof single === 'number' ? String(single) : ''
+  return text.length > CLAIM_LENGTH_MAX ? '' : text
 }

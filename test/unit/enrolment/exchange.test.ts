@@ -207,6 +207,7 @@ describe('an enrolment desk for an election with exchanges', () => {
         'ticket-invalid',
       )
       assert.equal(await code((entry) => ({ ...entry, tickets: entry.tickets.slice(1) })), 'token-invalid')
+      assert.equal(await code((entry) => ({ ...entry, token: `${entry.token}\f\f` })), 'token-invalid')
       assert.equal(await code((entry) => entry), 'receipt')
       await desk.stop()
     }))

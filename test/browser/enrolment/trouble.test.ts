@@ -17,6 +17,26 @@ const TO_START = { name: 'Go to the first page' }
 const storedKey = (page: Page): Promise<{ readonly code: string; readonly entry: string }> =>
   page.evaluate(() => JSON.parse(localStorage.getItem('psephos-keys') ?? '[]')[0])
 
+/** Gives a browser whose key is not on the roll an earlier key that is. Only the voter's answer takes it up. */
+async function takeUpEarlierKey(page: Page, earlier: { readonly code: string }): Promise<void> {
+  const latest = await storedKey(page)
+  const stored = JSON.stringify([{ ...latest, unconfirmed: [earlier] }])
+  await page.evaluate((keys) => localStorage.setItem('psephos-keys', keys), stored)
+  await page.setViewportSize({ width: 320, height: 640 })
+  await page.reload()
+  const mine = page.getByRole('button', { name: 'The earlier key is mine' })
+  await mine.waitFor()
+  await assertEveryLanguage(page, 'earlier-key')
+  const complaint = page.getByRole('heading', { name: 'You are not on the roll' })
+  assert.equal(await complaint.isVisible(), false)
+  await page.getByText('If the earlier key is not yours').click()
+  await complaint.waitFor()
+  assert.equal((await storedKey(page)).code, latest.code)
+  await mine.click()
+  await page.getByText('You are on the roll.').waitFor()
+  assert.equal((await storedKey(page)).code, earlier.code)
+}
+
 describe('enrolment in trouble', function () {
   this.timeout(180_000)
   let stage: EnrolmentStage
@@ -200,6 +220,7 @@ describe('enrolment in trouble', function () {
     const receipt = await savedWith(lost, 'Save the receipt')
     assert.ok(JSON.parse(receipt).receipts.length === 2)
     assert.ok(!receipt.includes((await storedKey(lost)).code), 'the receipt has the key')
+    await takeUpEarlierKey(lost, await storedKey(page))
     // A device without the key, after enrolment has ended.
     await election.close()
     const { page: without } = await aBrowser(stage)

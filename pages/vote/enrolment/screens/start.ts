@@ -25,7 +25,8 @@ export function startOf(state: State): readonly Child[] | undefined {
   if (state.earlierKey !== undefined && ['frozen', 'open'].includes(election.phase))
     return [
       ...earlierOffer(state, state.earlierKey),
-      ...(isEnrolled(key) ? onRoll(state, key) : []),
+      isEnrolled(key) &&
+        element('details', {}, element('summary', {}, state.texts().notEarlierKey), ...onRoll(state, key)),
       election.phase === 'open' && otherCode(state),
     ]
   switch (election.phase) {
@@ -143,8 +144,8 @@ function logIn(
     lead(texts.until(until)),
     paragraph(texts.why),
     paragraph(hides ? texts.hidden : texts.seen),
-    element('p', {}, texts.provider, ': ', foreign(notice.provider)),
     custodyPlace(visit),
+    element('p', {}, texts.provider, ': ', foreign(notice.provider)),
     element('p', { id: 'not-stored', class: 'mistake', hidden: true }, texts.notStored),
     actions(button(texts.logIn, go, { id: 'log-in' })),
     notice.contact !== undefined && element('p', {}, texts.contact, ': ', foreign(notice.contact)),

@@ -153,6 +153,7 @@ export const TEXTS: Texts = {
     'Verwenden Sie ihn nur, wenn Sie es hier mehrmals versucht haben und niemand sonst. ' +
     'Rufen Sie andernfalls die zuständige Stelle an.',
   useEarlierKey: 'Der frühere Schlüssel gehört mir',
+  notEarlierKey: 'Wenn der frühere Schlüssel nicht Ihnen gehört',
   saveReceipt: 'Quittung speichern',
   receiptFile: 'Eintragung',
   void: 'Ihre Eintragung ist ungültig',

@@ -147,6 +147,7 @@ export const TEXTS = {
   earlierKeyHelp: ('The earlier key can belong to another person who has used this browser. ' +
     'Use it only if you tried more than once here, and no other person did. Otherwise call the office.') as string,
   useEarlierKey: 'The earlier key is mine',
+  notEarlierKey: 'If the earlier key is not yours',
   saveReceipt: 'Save the receipt',
   receiptFile: 'enrolment',
   void: 'Your entry is void',

@@ -148,6 +148,7 @@ export const TEXTS: Texts = {
     'La clave anterior puede ser de otra persona que haya usado este navegador. ' +
     'Úsela solo si usted lo intentó aquí más de una vez y nadie más lo hizo. Si no, llame a la oficina.',
   useEarlierKey: 'La clave anterior es mía',
+  notEarlierKey: 'Si la clave anterior no es suya',
   saveReceipt: 'Guardar el recibo',
   receiptFile: 'inscripción',
   void: 'Su inscripción ya no vale',

@@ -153,6 +153,7 @@ export const TEXTS: Texts = {
     'Utilisez-la seulement si vous avez essayé plusieurs fois ici, et personne d’autre. ' +
     'Sinon, appelez le service.',
   useEarlierKey: 'La clé précédente est la mienne',
+  notEarlierKey: 'Si la clé précédente n’est pas la vôtre',
   saveReceipt: 'Enregistrer le reçu',
   receiptFile: 'inscription',
   void: 'Votre inscription n’est plus valable',

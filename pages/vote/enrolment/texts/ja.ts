@@ -138,6 +138,7 @@ export const TEXTS: Texts = {
     'ここで複数回試したのがあなただけである場合にのみ使ってください。' +
     'そうでなければ、担当窓口に電話してください。',
   useEarlierKey: '以前の鍵は自分のものです',
+  notEarlierKey: '以前の鍵が自分のものでない場合',
   saveReceipt: '受領証を保存する',
   receiptFile: '登録',
   void: '登録は無効になりました',

@@ -42,8 +42,9 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const sign = hasEmptyExchange(election) ? button(t.signWithout, 'without') : button(t.sign)
   return {
     ...common,
-    body: html`${report}<p>${t.exchangedStory}</p>${sizesOf(visit, election)}${await lostHtml(visit, election)}
+    body: html`${report}<p>${t.exchangedStory}</p>
 ${await gapsHtml(texts, election)}${election.custody}
+<h2>${t.signTitle}</h2>${sizesOf(visit, election)}${await lostHtml(visit, election)}
 ${form(
   'exchanged',
   html`${hidden('election', uuid)}${passphraseField(texts, 'registrar', mistakes)}${actions(sign)}`,

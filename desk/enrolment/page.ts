@@ -192,6 +192,7 @@ function signing(
     html`${custody}<h2>${t.signTitle}</h2><p>${t.signStory(enrolled)}</p>${hidden('election', uuid)}
 ${isUnknown ? html`<p class="panel">${t.groupUnknown}</p>` : undefined}
 ${missing}${isUnknown || isDoubtful(election, counted) ? choices(question, mistakes) : undefined}
+${isLastResort ? html`<p class="panel">${t.twice(namesText(texts, twice))}</p>` : undefined}
 ${passphraseField(texts, 'registrar', mistakes)}
 ${actions(button(t.sign, 'sign'), isLastResort ? button(t.signTwice, 'twice', 'secondary') : undefined)}`,
   )

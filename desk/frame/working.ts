@@ -25,5 +25,7 @@ export function workReport({ texts, work, now }: Visit, place: string): Html | u
   if (standing?.state === 'failed')
     return html`<section class="mistakes" tabindex="-1"><h2>${texts.failedAt(timeText(texts, standing.since, now))}</h2>${problemHtml(texts, standing.error)}</section>`
   if (standing === undefined || standing.warnings.length === 0) return undefined
-  return html`<div class="panel" lang="en">${standing.warnings.map((warning) => html`<p>${warning}</p>`)}</div>`
+  // Two steps of one piece of work can warn of the same thing.
+  const warnings = [...new Set(standing.warnings)].map((warning) => html`<p>${warning}</p>`)
+  return html`<div class="panel" lang="en">${warnings}</div>`
 }

@@ -1,7 +1,7 @@
 /** Voters on paper whom several registrars must name: a file for the others, and taking over such a file. */
 import { csvLine, equalBytes, fromHex } from '../../base/index.ts'
 import { type ElectionRecord, undecidedStrikes } from '../../ledger/index.ts'
-import { foreign, type Html, html } from '../../office/report/html.ts'
+import { foreign, type Html, html, listed } from '../../office/report/html.ts'
 import { readHolders } from '../../office/voters/credentials-file.ts'
 import { CREDENTIAL_BYTES } from '../../office/voters/register.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
@@ -11,6 +11,7 @@ import { actions, button, field, fileForm, form, hidden, readyText } from '../fr
 import { namesText } from '../names.ts'
 import type { Town } from '../network/town.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
+import type { Texts } from '../texts/en.ts'
 import { dateText } from '../times.ts'
 import { checkLines } from './checked.ts'
 import { digestOf, type PaperFile, paperFileOf, sourcesIn, ticked } from './paper-file.ts'
@@ -64,20 +65,30 @@ ${actions(button(t.takeOverButton, 'take-over', 'secondary'))}`,
 )}`
 }
 
-/** Offers to take back each file whose voters are still waiting. */
+/** Offers to take back each file whose voters are still waiting. Its first names help the clerk to know it. */
 export function sourcesHtml({ texts }: Visit, uuid: string, file: PaperFile): Html | undefined {
   const sources = sourcesIn(file)
   if (sources.length === 0) return undefined
-  const untick = button(texts.paper.untickFile, 'untick-file', 'plain')
+  const t = texts.paper
+  const untick = button(t.untickFile, 'untick-file', 'plain')
   const rows = sources.map((source) => {
+    const names = file.waiting.filter((line) => line.source === source).map(({ name }) => name)
+    const first = listed(names.length > NAMES_SHOWN ? [...names.slice(0, NAMES_SHOWN), '…'] : names)
     const fields = html`${hidden('election', uuid)}${hidden('source', source)}${untick}`
-    return html`<li class="batch">${foreign(source)}
+    return html`<li><strong>${sourceHtml(texts, sources, source)}</strong><br>
+${t.waiting(names.length)}<br><span class="quiet">${first}</span>
 ${form('paper', fields)}</li>`
   })
-  return html`<ul class="rows">${rows}</ul>`
+  return html`<h2>${t.takenFiles}</h2><ul class="rows">${rows}</ul>`
 }
 
-/** Maximum number of names in the message about a file that contradicts the register. */
+/** Names a file by its place among `sources`, because its hash means nothing to a clerk. */
+export function sourceHtml({ paper }: Texts, sources: readonly string[], source: string): Html {
+  const name = source.replace(/ ?\([0-9a-f ]+\)$/, '')
+  return html`${paper.takenFile(sources.indexOf(source) + 1)}: ${foreign(name)}`
+}
+
+/** Maximum number of names that are shown of a file. */
 const NAMES_SHOWN = 8
 
 /**
@@ -119,7 +130,7 @@ export async function takeOver(
 
 /**
  * Identifies a file. All these files are saved under one name, so the content tells them apart. The text must
- * come back unchanged from a form, and the spaces in the hash let it wrap.
+ * come back unchanged from a form.
  */
 function sourceOf(name: string, lines: readonly KnownVoter[]): string {
   const plainName = name.replace(/[\s\p{C}]+/gu, ' ')

@@ -14,11 +14,12 @@ import { comparingOf } from '../voters/compare.ts'
 import { nameHtml, uncheckedAmong } from './checked.ts'
 import { lateHtml, lookForTwice } from './late.ts'
 import { absentHtml, FOUND_MAX, voterButton } from './look-up.ts'
-import { othersHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
+import { othersHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes, paperCodesLink } from './paper-codes.ts'
 import {
   type PaperFile,
   paperFileOf,
+  sourcesIn,
   ticked,
   tickedIn,
   tickOf,
@@ -251,12 +252,14 @@ async function find(
   const file = await paperFileOf(folder).read()
   const isTicked = tickedIn(file)
   // A tick from another registrar's file goes when that file is taken back, so the clerk can add this desk's own.
+  const files = sourcesIn(file)
   const sources = new Map(waitingIn(file).map((voter) => [tickOf(voter), voter.source]))
   const rows = found.slice(0, FOUND_MAX).map((voter) => {
     if (!isTicked(voter)) return html`<li>${voterButton(voter)}</li>`
     const mark = html`<strong>${t.isTicked}</strong>`
     const source = sources.get(tickOf(voter))
-    if (source !== undefined) return html`<li>${voterButton(voter)} ${mark} ${foreign(source)}</li>`
+    if (source !== undefined)
+      return html`<li>${voterButton(voter)} ${mark} ${sourceHtml(texts, files, source)}</li>`
     return html`<li>${foreign(voter.name)} <span class="quiet">${foreign(voter.about)}</span> ${mark}</li>`
   })
   const count =

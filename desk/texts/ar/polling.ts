@@ -143,6 +143,8 @@ export const PAPER: Texts['paper'] = {
   latest: (count) => `آخر ${count}:`,
   untick: 'أزل العلامة',
   untickName: (name) => `أزل العلامة عن ${name}`,
+  takenFiles: 'ملفات المسجّلين الآخرين، الأقدم أولًا',
+  takenFile: (number) => `الملف ${number}`,
   untickFile: 'أزل كل العلامات الواردة من هذا الملف',
   goOn: (count) => `راجع ${votersObject(count)} مرة أخيرة`,
   struck: (count) => `عدد من شطبتهم: ${count}.`,

@@ -154,6 +154,8 @@ export const PAPER: Texts['paper'] = {
   latest: (count) => `Die letzten ${count}:`,
   untick: 'Zurücknehmen',
   untickName: (name) => `${name} zurücknehmen`,
+  takenFiles: 'Dateien anderer Registerstellen, die älteste zuerst',
+  takenFile: (number) => `Datei ${number}`,
   untickFile: 'Alle Haken aus dieser Datei zurücknehmen',
   goOn: (count) => (count === 1 ? '1 Wähler noch einmal ansehen' : `${count} Wähler noch einmal ansehen`),
   struck: (count) =>

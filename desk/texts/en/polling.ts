@@ -151,6 +151,8 @@ Do not choose another person with the same name.`,
   latest: (count: number) => `The last ${count}:`,
   untick: 'Take back',
   untickName: (name: string) => `Take back ${name}`,
+  takenFiles: 'Files of other registrars, oldest first',
+  takenFile: (number: number): string => `File ${number}`,
   untickFile: 'Take back all ticks from this file',
   goOn: (count: number): string =>
     count === 1 ? 'Look at 1 voter once more' : `Look at ${count} voters once more`,

@@ -148,6 +148,8 @@ export const PAPER: Texts['paper'] = {
   latest: (count) => `Los últimos ${count}:`,
   untick: 'Quitar la marca',
   untickName: (name) => `Quitar la marca a ${name}`,
+  takenFiles: 'Archivos de otros responsables, primero el más antiguo',
+  takenFile: (number) => `Archivo ${number}`,
   untickFile: 'Quitar todas las marcas de este archivo',
   goOn: (count) => `Revisar a ${voters(count)} una vez más`,
   struck: (count) => `Ha tachado a ${voters(count)}.`,

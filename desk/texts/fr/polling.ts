@@ -156,6 +156,8 @@ export const PAPER: Texts['paper'] = {
   latest: (count) => `Les ${count} derniers :`,
   untick: 'Décocher',
   untickName: (name) => `Décocher ${name}`,
+  takenFiles: 'Fichiers des autres responsables, du plus ancien au plus récent',
+  takenFile: (number) => `Fichier ${number}`,
   untickFile: 'Décocher tous les électeurs de ce fichier',
   goOn: (count) => `Revoir ${voters(count)} une dernière fois`,
   struck: (count) => `Vous avez rayé ${voters(count)}.`,

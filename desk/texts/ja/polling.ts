@@ -144,6 +144,8 @@ export const PAPER: Texts['paper'] = {
   latest: (count) => `最近の${count}人：`,
   untick: '取り消す',
   untickName: (name) => `${name}の印を取り消す`,
+  takenFiles: 'ほかの名簿担当のファイル（古い順）',
+  takenFile: (number) => `ファイル${number}`,
   untickFile: 'このファイルの印をすべて取り消す',
   goOn: (count) => `有権者${count}人をもう一度確かめる`,
   struck: (count) => `有権者${count}人を名簿から除外しました。`,

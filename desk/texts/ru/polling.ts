@@ -148,6 +148,8 @@ export const PAPER: Texts['paper'] = {
   latest: (count) => `Последние отметки (${count}):`,
   untick: 'Снять отметку',
   untickName: (name) => `Снять отметку: ${name}`,
+  takenFiles: 'Файлы других регистраторов, начиная с самого раннего',
+  takenFile: (number) => `Файл ${number}`,
   untickFile: 'Снять все отметки из этого файла',
   goOn: (count) => `Ещё раз проверить список (${voters(count)})`,
   struck: (count) => `Вы вычеркнули ${votersAsObject(count)}.`,

@@ -1,0 +1,25 @@
+/** The sentences that say who can decrypt, as the desk writes them. */
+import { strict as assert } from 'node:assert'
+import { certifiedGenesis, custodyOf } from '../../../client/index.ts'
+import { custodyHtml } from '../../../office/report/custody.ts'
+import { custodyTexts, custodyWords } from '../../../pages/index.ts'
+import { aDraft, aGenesis, aTrustee } from '../../support/ledger-builders.ts'
+
+async function inArabic(name: string): Promise<string> {
+  const offices = certifiedGenesis(aGenesis({}), { amendments: [], height: 1, time: 0 })
+  const draft = aDraft({ mandatoryTrustees: [aTrustee(name)], trustees: [], trusteeThreshold: 0 })
+  const words = custodyWords('ar', await custodyTexts('ar'))
+  return custodyHtml(custodyOf({ record: { draft } }, offices), words).text
+}
+
+describe("the trustees' names at a desk in Arabic", () => {
+  it('are isolated by tags, and have no signs of damage around them', async () => {
+    const text = await inArabic('Town hall')
+    assert.match(text, /<bdi>Town hall<\/bdi>/)
+    assert.doesNotMatch(text, /\ufffd/)
+  })
+
+  it('cannot end their own isolation', async () => {
+    assert.match(await inArabic('Town\u2069hall'), /<bdi>Town.hall<\/bdi>/)
+  })
+})

@@ -234,7 +234,7 @@ export const ASSEMBLY_TIMEOUT_MS = 2000
 /** How long only the sender of a block is asked for its transactions, or twice as long as peers took to answer before. Then some others are asked too. */
 export const ASSEMBLY_HEDGE_MS = 150
 export const ASSEMBLY_HEDGE_PEERS = 3
-/** How long a peer that refuses to send accelerators is asked for transactions alone. It may be of an older release, or busy. */
+/** How long a peer that does not speak the protocol with accelerators is asked for transactions alone. */
 export const OLDER_PEER_MS = 60_000
 /** How often peers are asked for their height. A block that gossip lost is noticed after this time. */
 export const STATUS_INTERVAL_MS = 2000

@@ -30,6 +30,7 @@ import { linkedTo } from '../linked.ts'
 import type { QueueFill } from '../meter.ts'
 import { fitting } from '../pool/entry.ts'
 import { type Fetched, PartialBlocks } from './fetched.ts'
+import { SharedStreams } from './shared-streams.ts'
 import { TransactionsById } from './transactions-by-id.ts'
 
 export interface AssemblyDependencies extends Omit<CommonParts, 'chain'> {
@@ -46,6 +47,7 @@ export class Assembly {
   readonly #whole = new RecentMap<WholeBlock>(MAX_WHOLE_BLOCKS)
   readonly #fetches = new Set<Fetch>()
   readonly #partly = new PartialBlocks()
+  readonly #shared = new SharedStreams()
   /** Milliseconds until a peer begins to answer, or in which it did not. The last answer counts for half. */
   readonly #answerMs = new RecentMap<number>(MAX_PEER_BUDGETS)
   /** Number of messages that wait for a fetch, by the peer that sent them. */
@@ -164,6 +166,11 @@ export class Assembly {
       await this.#ask(peer, missing, fetched, over.signal)
       if (fetched.count === missing.size || fetched.isTooLarge) over.abort()
     }
+    // A peer that sends the block while this request waits is asked below, without a shared stream.
+    const hedge = (peer: PeerName): Promise<void> =>
+      senders.has(peer)
+        ? ask(peer)
+        : this.#shared.use(peer, from, over.signal, async () => (isNew(peer) ? ask(peer) : undefined))
     try {
       const first = ask(from)
       // A peer decides how slow it seems, so the others always get half of the time.
@@ -174,7 +181,7 @@ export class Assembly {
       const all = [...new Set([...senders, ...nodes()])].filter(isNew)
       const kept = this.#isKept(from) ? all.filter((peer) => this.#isKept(peer)) : []
       const others = [...kept, ...all.filter((peer) => !this.#isKept(peer))]
-      const asking = [first, ...others.slice(0, ASSEMBLY_HEDGE_PEERS).map(ask)]
+      const asking = [first, ...others.slice(0, ASSEMBLY_HEDGE_PEERS).map(hedge)]
       // Further senders are asked one at a time, because each may answer with a whole block.
       while (!over.signal.aborted) {
         const pause = sleep(clock, ASSEMBLY_HEDGE_MS, over.signal)

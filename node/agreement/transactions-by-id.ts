@@ -17,7 +17,7 @@ import { MAX_KNOWN_PEERS, OLDER_PEER_MS } from '../limits.ts'
 export class TransactionsById {
   readonly #transport: Transport
   readonly #clock: Clock
-  /** Until when a peer counts as one of an older release, by the monotonic clock. A busy peer refuses in the same way. */
+  /** Until when a peer counts as one of an older release, by the monotonic clock. */
   readonly #olderUntil = new RecentMap<number>(MAX_KNOWN_PEERS)
 
   constructor({ transport, clock }: { readonly transport: Transport; readonly clock: Clock }) {
@@ -42,7 +42,9 @@ export class TransactionsById {
         return
       } catch (error) {
         if (!(error instanceof NetworkError) || error.code !== 'refused') throw error
-        this.#olderUntil.set(peer, this.#clock.monotonic() + OLDER_PEER_MS)
+        // After any other refusal, such as "busy", only this request takes the older protocol.
+        if (error.message.endsWith('does not speak this protocol'))
+          this.#olderUntil.set(peer, this.#clock.monotonic() + OLDER_PEER_MS)
       }
     }
     for await (const bytes of this.#transport.request(peer, 'transactions', request, signal)) yield { bytes }

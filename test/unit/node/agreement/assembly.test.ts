@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { fromHex, toHex, unwrap } from '../../../../base/index.ts'
 import { acceleratorBytes } from '../../../../election/index.ts'
 import { type Decoded, identified, type ReferringBlock } from '../../../../ledger/index.ts'
-import { decodeIds } from '../../../../network/index.ts'
+import { decodeIds, NetworkError } from '../../../../network/index.ts'
 import { Assembly } from '../../../../node/agreement/assembly.ts'
 import { SILENT } from '../../../../node/index.ts'
 import {
@@ -306,6 +306,51 @@ describe('the assembly of blocks', () => {
     await clock.advance(ASSEMBLY_TIMEOUT_MS)
     await Promise.all([...one, ...rest])
     assert.equal(assembly.queues()[0]?.length, 0)
+  })
+
+  for (const sentFirstBy of ['bearer', 'cheat 0'])
+    it(`keeps streams for a peer's own block beside invented ones, if ${sentFirstBy} sends it first`, async () => {
+      const { assembly, clock, peer } = await aStage(without(first!))
+      const invented = 'ab'.repeat(32)
+      const asked = await peer('bearer', (ids) => (ids.includes(invented) ? hanging() : honest(ids)))
+      for (const cheat of ['cheat 0', 'cheat 1', 'cheat 2']) {
+        await peer(cheat, hanging)
+        for (let i = 1; i < MAX_ASSEMBLIES_PER_PEER; i++)
+          void assembly.complete({ ...referring, id: `${cheat} ${i}`, items: [invented] }, cheat)
+      }
+      await clock.advance(ASSEMBLY_HEDGE_MS)
+      const askedForCheats = asked.length
+      void assembly.complete(referring, sentFirstBy)
+      await clock.advance(ASSEMBLY_HEDGE_MS)
+      const completing = assembly.complete(referring, 'bearer')
+      await clock.advance(ASSEMBLY_TIMEOUT_MS)
+      assert.deepEqual(await completing, whole)
+      assert.equal(askedForCheats, 2)
+    })
+
+  it("asks a peer on behalf of a silent sender beside another sender's invented blocks", async () => {
+    const { assembly, clock, peer } = await aStage(without(first!))
+    const invented = 'ab'.repeat(32)
+    await peer('other', (ids) => (ids.includes(invented) ? hanging() : honest(ids)))
+    for (const name of ['bearer', 'cheat']) await peer(name, hanging)
+    for (let i = 0; i < MAX_ASSEMBLIES_PER_PEER; i++)
+      void assembly.complete({ ...referring, id: `${i}`, items: [invented] }, 'cheat')
+    const completing = assembly.complete(referring, 'bearer')
+    await clock.advance(ASSEMBLY_TIMEOUT_MS)
+    assert.deepEqual(await completing, whole)
+  })
+
+  it('does not take a busy peer for one of an older release', async () => {
+    const { assembly, peer } = await aStage(without(first!))
+    let isBusy = true
+    const offer: Answer = async function* () {
+      if (isBusy) throw new NetworkError('refused', 'busy: too many requests at once, try again later')
+      yield* offeredAnswer([fromHex(first!.id)!], async () => ({ bytes: first!.bytes }))
+    }
+    await peer('bearer', offer, 'offered')
+    assert.equal(await assembly.complete(referring, 'bearer'), undefined)
+    isBusy = false
+    assert.deepEqual(await assembly.complete(referring, 'bearer'), whole)
   })
 
   it('ends with the node', async () => {

@@ -1,0 +1,67 @@
+/**
+ * Limits the requests to a peer for blocks that other peers sent. Such a block may name ids that do not
+ * exist, and the peer answers only a few requests at once. Its other streams stay free for its own blocks.
+ * A sender has at most one of the shared streams at each peer, and senders take turns.
+ */
+import { assert } from '../../base/index.ts'
+import { type PeerName, PROTOCOL_LIMITS } from '../../network/index.ts'
+
+const SHARED_STREAMS = 2
+for (const { streamsPerPeer } of [PROTOCOL_LIMITS.offered, PROTOCOL_LIMITS.transactions])
+  assert(SHARED_STREAMS < streamsPerPeer, 'a peer has streams left for its own blocks')
+
+interface Request {
+  readonly peer: PeerName
+  readonly sender: PeerName
+  readonly begin: () => void
+}
+
+export class SharedStreams {
+  /** In the order of their turns. The limits on fetches bound their number. */
+  readonly #waiting = new Set<Request>()
+  readonly #running = new Set<Request>()
+
+  /** Calls `ask` when `sender` gets a stream at `peer`, unless the signal is aborted before. */
+  async use(peer: PeerName, sender: PeerName, signal: AbortSignal, ask: () => Promise<void>): Promise<void> {
+    if (signal.aborted) return
+    let begin = (): void => undefined
+    const turn = new Promise<void>((resolve) => {
+      begin = resolve
+    })
+    const request: Request = { peer, sender, begin }
+    signal.addEventListener('abort', begin)
+    this.#waiting.add(request)
+    this.#grant(peer)
+    try {
+      await turn
+      if (!signal.aborted) await ask()
+    } finally {
+      signal.removeEventListener('abort', begin)
+      this.#waiting.delete(request)
+      if (this.#running.delete(request)) this.#moveToEnd(peer, sender)
+      this.#grant(peer)
+    }
+  }
+
+  #moveToEnd(peer: PeerName, sender: PeerName): void {
+    for (const request of at(peer, this.#waiting).filter((one) => one.sender === sender)) {
+      this.#waiting.delete(request)
+      this.#waiting.add(request)
+    }
+  }
+
+  #grant(peer: PeerName): void {
+    const senders = new Set(at(peer, this.#running).map(({ sender }) => sender))
+    for (const request of at(peer, this.#waiting)) {
+      if (senders.size >= SHARED_STREAMS || senders.has(request.sender)) continue
+      senders.add(request.sender)
+      this.#waiting.delete(request)
+      this.#running.add(request)
+      request.begin()
+    }
+  }
+}
+
+function at(peer: PeerName, requests: ReadonlySet<Request>): readonly Request[] {
+  return [...requests].filter((request) => request.peer === peer)
+}

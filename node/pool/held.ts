@@ -6,6 +6,8 @@ import type { Link } from './line.ts'
 /** A transaction that is being verified, waits for a block, or for a moment both. */
 export interface Held {
   entry: PoolEntry
+  /** What blocks get of it during its verification. It is made once, because a block can name it thousands of times. */
+  copy?: PoolEntry | undefined
   /** The head's height when the ledger's cheap checks passed. */
   readonly height: number
   /** What these checks answered. */

@@ -115,6 +115,7 @@ export class Holdings {
   take(one: Held, entry: PoolEntry): void {
     assert(one.link === undefined, 'a transaction waits once')
     one.entry = entry
+    one.copy = undefined
     one.link = this.space.add(entry)
     for (const listener of this.#listeners) listener(entry)
     if (one.isAdopted) for (const listener of this.#adopters) listener(entry)

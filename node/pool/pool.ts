@@ -137,7 +137,8 @@ export class Pool {
     if (one === undefined || one.link !== undefined) return one?.entry
     // Its accelerator is unchecked, and a block may keep it longer than its sender's message lives.
     const { entry } = one
-    return detached(entry, fitting(entry.transaction, entry.accelerator), this.#electionBy)
+    one.copy ??= detached(entry, fitting(entry.transaction, entry.accelerator), this.#electionBy)
+    return one.copy
   }
 
   /** The transactions that wait, in the order of their arrival. */

@@ -417,6 +417,7 @@ describe('the pool', () => {
     const adding = on.pool.add(bytes, 'a', false)
     assert.equal(on.pool.get(id), undefined)
     assert.deepEqual(on.pool.find(id)?.bytes, bytes)
+    assert.equal(on.pool.find(id), on.pool.find(id), 'a block that names it again causes no further copy')
     await adding
     assert.deepEqual(on.pool.find(id)?.bytes, bytes)
   })

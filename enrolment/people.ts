@@ -112,9 +112,16 @@ function readerOf(
   return isName ? ({ name }) => name : undefined
 }
 
+/** The claims that name an account. A provider may give a look-alike of one to another person. */
+const ACCOUNT_CLAIMS: ReadonlySet<string> = new Set(['email', 'sub', 'preferred_username', 'upn'])
+
+/** Invisible marks and the signs for kelvin, angstrom and ohm, which the comparison drops or takes for letters. */
+const FOLDED = /[\p{Cf}\u212a\u212b\u2126]/u
+
 function claimText(claims: Claims, claim: string): string {
   const value = claims[claim]
   const single: unknown = Array.isArray(value) && value.length === 1 ? value[0] : value
   const text = typeof single === 'string' || typeof single === 'number' ? String(single) : ''
-  return text.length > CLAIM_LENGTH_MAX ? '' : text
+  const isLookAlike = ACCOUNT_CLAIMS.has(claim) && FOLDED.test(text)
+  return text.length > CLAIM_LENGTH_MAX || isLookAlike ? '' : text
 }

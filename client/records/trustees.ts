@@ -115,9 +115,10 @@ export function roleText(election: ElectionWithCeremony, place: number): string 
 export function partText(election: ElectionWithCeremony, place: number): string {
   const { record, ceremony } = election
   const role = roleOf(election, place)
-  if (role === 'left-out' || record.phase === 'abandoned') return ''
   const isAwaited = awaitedNow(election).includes(place)
+  // A trustee that was left out of the election's key can have a part of the exchange's.
   if (record.phase === 'sorting' && isAwaited) return 'opening of tickets awaited'
+  if (role === 'left-out' || record.phase === 'abandoned') return ''
   if (record.phase === 'decrypting' || record.phase === 'tallied') {
     const owner = ownerOf(record.draft, ceremony, place)
     const isIn = (given: readonly { readonly owner: number }[] = []): boolean =>

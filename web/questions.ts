@@ -118,12 +118,15 @@ export class Questions {
   }
 
   /** Returns the whole answer in frames, as its clients get it. Undefined if the line is too long. */
-  async #whole(question: Question): Promise<Uint8Array | undefined> {
+  async #whole(question: Question, end: () => void): Promise<Uint8Array | undefined> {
     const { protocol, host, body, signal } = question
     const key = SHARED.has(protocol) ? `${protocol} ${toHex(body)}` : undefined
     const known = key === undefined ? undefined : this.#shared.known(key)
     if (known !== undefined) return known
-    const leave = await this.#lines[protocol === 'submit' ? 'ballots' : 'short'].enter(host, signal)
+    // The sender decides how long a submission takes, so another host can get its place.
+    const leave = await (protocol === 'submit'
+      ? this.#lines.ballots.enter(host, signal, end)
+      : this.#lines.short.enter(host, signal))
     if (leave === undefined) return undefined
     try {
       if (key === undefined) return await collected(this.#body(question))
@@ -160,7 +163,7 @@ export class Questions {
         leave()
       }
     }
-    const answer = await this.#whole(question)
+    const answer = await this.#whole(question, () => response.destroy())
     if (answer === undefined) return false
     response.writeHead(200, { ...HEADERS, 'content-length': answer.length }).end(answer)
     return true

@@ -12,9 +12,12 @@ const REASONS: Readonly<Record<DeskFailure['code'], string>> = {
   'not-on-list':
     'no name on the list of voters matches your log-in; ask the registrars how your name is written there',
   'several-on-list': 'several people on the list of voters fit your log-in; ask the registrars',
-  'newer-entry': 'you have enrolled again since, perhaps on another device, and that entry counts',
+  'newer-entry':
+    'you have enrolled again since, perhaps on another device, and that entry counts. ' +
+    'If you have not enrolled anywhere else, call the office at once',
   'log-in-used':
-    'somebody else has used the same log-in, so neither entry counts; enrol again with another --out',
+    'somebody else has used the same log-in. Another entry in your name may count, and someone else ' +
+    'could vote with it. Log in again with another --out, or call the office',
   'provider-down': 'the page for logging in does not answer',
   busy: 'the desk has too much to do',
   unreachable: 'the desk does not answer',

@@ -79,7 +79,7 @@ export type DeskRefusalCode =
   | 'several-on-list'
   /** An entry with a later log-in of the same person stands. */
   | 'newer-entry'
-  /** Another entry came from the same log-in, so neither stands. The voter logs in again. */
+  /** Another entry came from the same log-in, and it may count. The voter logs in again. */
   | 'log-in-used'
   /** The provider does not answer. */
   | 'provider-down'

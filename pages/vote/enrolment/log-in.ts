@@ -60,6 +60,7 @@ export async function askDesks(state: State): Promise<void> {
  * entry goes to all these desks of the site, also to those without a notice, and to no address that only a desk names.
  *
  * Each address counts, whatever registrar its notice names: a desk can copy the signed key from another's notice.
+ * While no desk is open, the one that opens first is chosen, so that no desk can make voters come too late.
  */
 export function chooseDesk(
   desks: readonly { readonly address: string; readonly notice: DeskNotice | undefined }[],
@@ -70,7 +71,10 @@ export function chooseDesk(
   const open = there.filter(({ notice }) => isOpen(notice))
   const untried = open.filter(({ address }) => !tried.includes(address))
   const [oldest] = open.sort((a, b) => tried.indexOf(a.address) - tried.indexOf(b.address))
-  const next = untried[lot % untried.length] ?? oldest ?? there[0]
+  const [soonest] = there
+    .filter(({ notice }) => Date.now() < notice.opensAt)
+    .sort((a, b) => a.notice.opensAt - b.notice.opensAt)
+  const next = untried[lot % untried.length] ?? oldest ?? soonest ?? there[0]
   return next && { kind: 'there', ...next, all: desks.map(({ address }) => address) }
 }
 
@@ -135,28 +139,34 @@ function newKey(election: string, { credential, ...rest }: PreparedLogIn, { cont
   }
 }
 
-/** Reads what a desk added to the address of the way back. Returns the election that it is about, if this browser knows it. */
+/**
+ * Reads what a desk added to the address of the way back. Returns the election that it is about, if this
+ * browser knows it. Any link can have such an address, so a refusal counts only while a log-in is pending.
+ */
 export function readArrival(
   hash: string,
   keys: Keys,
-): { readonly election?: string | undefined; readonly arrival: Arrival } {
+): { readonly election?: string | undefined; readonly arrival?: Arrival } {
   const [, name, value = ''] = /^#(log-in(?:-refused|-reference)?)=(.*)$/s.exec(hash) ?? []
   const refused = (code: string, message: string): Arrival => ({
     kind: 'refused',
     code: code as DeskFailure['code'],
     message,
   })
-  if (name !== 'log-in' && name !== 'log-in-reference')
+  const newest = keys.newest()
+  const hasEnrolled: boolean = isEnrolled(keys.newest())
+  if (name !== 'log-in' && name !== 'log-in-reference') {
+    if (newest === undefined || newest.isSpent === true || hasEnrolled) return {}
     return {
-      election: keys.newest()?.election,
+      election: newest.election,
       arrival: refused(value, 'the enrolment desk sent the voter back without a log-in'),
     }
+  }
   const [nonce = '', reference = ''] = value.split('.')
   const logIn: LogIn = name === 'log-in' ? { token: value } : { reference }
   const key = keys.byNonce(name === 'log-in' ? nonceIn(value) : nonce)
-  return key === undefined
-    ? { arrival: refused('lost', 'no stored key belongs to this log-in') }
-    : { election: key.election, arrival: { kind: 'under-way', ...logIn } }
+  if (key !== undefined) return { election: key.election, arrival: { kind: 'under-way', ...logIn } }
+  return hasEnrolled ? {} : { arrival: refused('lost', 'no stored key belongs to this log-in') }
 }
 
 /** The nonce in an ID token (a JSON Web Token, RFC 7519). The desks check the signature. */

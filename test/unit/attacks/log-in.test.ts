@@ -67,6 +67,12 @@ describe("the voters' page, when one desk cheats", () => {
     assert.deepEqual(chosen, [A, B, A])
   })
 
+  it('shows the earliest opening that is still to come while no desk is open', () => {
+    const inDays = (days: number): Partial<DeskNotice> => ({ opensAt: Date.now() + days * 86_400_000 })
+    for (const first of [inDays(10), { closesAt: 1 }])
+      assert.equal(chooseDesk([aDesk(A, first), aDesk(B, inDays(1)), aDesk(C, inDays(2))])?.address, B)
+  })
+
   it('gives each open desk the same share of first log-ins', () => {
     const firstOf = (desks: Parameters<typeof chooseDesk>[0]): unknown =>
       [0, 1, 2, 3, 4, 5].map((lot) => chooseDesk(desks, [], lot)?.address)

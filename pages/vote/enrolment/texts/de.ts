@@ -50,7 +50,9 @@ export const TEXTS: Texts = {
     'newer-entry':
       'Sie haben sich inzwischen auf einem anderen Gerät eingetragen, und der Schlüssel auf jenem Gerät zählt. Stimmen Sie dort ab. Wenn Sie lieber hier abstimmen, melden Sie sich noch einmal an. Wenn Sie sich nirgends sonst eingetragen haben, rufen Sie sofort die zuständige Stelle an.',
     'log-in-used':
-      'Jemand hat dieselbe Anmeldung ein zweites Mal verwendet, deshalb zählt keine der beiden Eintragungen. Melden Sie sich noch einmal an. Wenn es wieder geschieht, nehmen Sie ein anderes Gerät, und rufen Sie die zuständige Stelle an.',
+      'Jemand hat dieselbe Anmeldung ein zweites Mal verwendet. Möglicherweise zählt eine andere ' +
+      'Eintragung in Ihrem Namen, und jemand anderes könnte damit abstimmen. ' +
+      'Melden Sie sich noch einmal an, oder rufen Sie die zuständige Stelle an.',
     'token-invalid':
       'Die Anmeldung ist abgelaufen oder gehört zu etwas anderem. Melden Sie sich noch einmal an.',
     'ticket-invalid':

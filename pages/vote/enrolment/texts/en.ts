@@ -12,7 +12,8 @@ const REFUSALS: Readonly<Record<DeskFailure['code'] | 'lost' | 'unconfirmed', st
   'newer-entry':
     'You have enrolled on another device since, and the key on that device counts. Vote there. If you want to vote here instead, log in again. If you have not enrolled anywhere else, call the office at once.',
   'log-in-used':
-    'Somebody has used the same log-in a second time, so neither entry counts. Log in again. If it happens again, use another device and call the office.',
+    'Somebody has used the same log-in a second time. Another entry in your name may count, ' +
+    'and someone else could vote with it. Log in again or call the office.',
   'token-invalid': 'The log-in has expired or is for something else. Log in again.',
   'ticket-invalid':
     'The enrolment desk cannot use what this device has made. Load the page again, then log in again. If that does not help, use another device.',

@@ -49,7 +49,8 @@ export const TEXTS: Texts = {
     'newer-entry':
       'Después se ha inscrito en otro dispositivo, y cuenta la clave de ese otro dispositivo. Vote con él. Si prefiere votar aquí, inicie sesión de nuevo. Si no se ha inscrito en ningún otro sitio, llame enseguida a la oficina.',
     'log-in-used':
-      'Alguien ha usado por segunda vez el mismo inicio de sesión, así que no cuenta ninguna de las dos inscripciones. Inicie sesión de nuevo. Si vuelve a ocurrir, use otro dispositivo y llame a la oficina.',
+      'Alguien ha usado por segunda vez el mismo inicio de sesión. Puede que cuente otra inscripción ' +
+      'a su nombre, y otra persona podría votar con ella. Inicie sesión de nuevo o llame a la oficina.',
     'token-invalid': 'El inicio de sesión ha caducado o es para otra cosa. Inicie sesión de nuevo.',
     'ticket-invalid':
       'El servidor de inscripción no puede usar lo que ha creado este dispositivo. Cargue de nuevo la página e inicie sesión otra vez. Si eso no ayuda, use otro dispositivo.',

@@ -50,7 +50,9 @@ export const TEXTS: Texts = {
     'newer-entry':
       'Vous vous êtes inscrit depuis sur un autre appareil, et c’est la clé de cet autre appareil qui compte. Votez avec lui. Si vous préférez voter ici, connectez-vous encore une fois. Si vous ne vous êtes inscrit nulle part ailleurs, appelez tout de suite le service.',
     'log-in-used':
-      'Quelqu’un a utilisé la même connexion une deuxième fois, donc aucune des deux inscriptions ne compte. Connectez-vous encore une fois. Si cela se reproduit, prenez un autre appareil et appelez le service.',
+      'Quelqu’un a utilisé la même connexion une deuxième fois. Une autre inscription à votre nom ' +
+      'compte peut-être, et quelqu’un d’autre pourrait s’en servir pour voter. ' +
+      'Connectez-vous encore une fois ou appelez le service.',
     'token-invalid': 'La connexion a expiré ou concerne autre chose. Connectez-vous encore une fois.',
     'ticket-invalid':
       'Le serveur d’inscription ne peut pas utiliser ce que cet appareil a créé. Rechargez la page, puis connectez-vous encore une fois. Si cela n’aide pas, prenez un autre appareil.',

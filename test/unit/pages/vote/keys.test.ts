@@ -63,9 +63,22 @@ describe("a voter's keys", () => {
     })
     for (const lost of [logInWith('another'), '#log-in-reference=another.ff', '#log-in=', '#log-in=a.b.c']) {
       const { election, arrival } = readArrival(lost, keys)
-      assert.deepEqual([election, arrival.kind === 'refused' && arrival.code], [undefined, 'lost'])
+      assert.deepEqual([election, arrival?.kind === 'refused' && arrival.code], [undefined, 'lost'])
     }
     const { election, arrival } = readArrival('#log-in-refused=provider-down', keys)
-    assert.deepEqual([election, arrival.kind === 'refused' && arrival.code], ['b', 'provider-down'])
+    assert.deepEqual([election, arrival?.kind === 'refused' && arrival.code], ['b', 'provider-down'])
+  })
+
+  it('let a link report a refusal only while a log-in is pending', () => {
+    const storage = aStorage()
+    const keys = openKeys(() => storage)
+    const link = '#log-in-refused=log-in-used'
+    assert.deepEqual(readArrival(link, keys), {})
+    keys.keep(aKey('a', { isSpent: false }))
+    assert.equal(readArrival(link, keys).arrival?.kind, 'refused')
+    keys.keep(aKey('a', { isSpent: true }))
+    assert.deepEqual(readArrival(link, keys), {})
+    keys.keep(aKey('a', { isFound: true }))
+    for (const hash of [link, '#log-in=x']) assert.deepEqual(readArrival(hash, keys), {})
   })
 })

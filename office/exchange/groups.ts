@@ -13,8 +13,8 @@ import { createHmac } from 'node:crypto'
 import { join } from 'node:path'
 import { equalBytes, toHex } from '../../base/index.ts'
 import type { CertifiedExchange, Client } from '../../client/index.ts'
-import { type Exchange, exchangeIn, isReserveOf } from '../../election/any/index.ts'
-import { compareCredentials } from '../../election/index.ts'
+import { type Exchange, exchangeIn, groupOf, isReserveOf } from '../../election/any/index.ts'
+import { compareCredentials, type RollEntry } from '../../election/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import { exists } from '../../node/home/home.ts'
 import type { Desk } from '../desk.ts'
@@ -22,7 +22,7 @@ import { OfficeError, orFail } from '../error.ts'
 import { makePrivateDirectory, readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import type { Pen } from '../offices.ts'
-import { comparePeople, labelOf, personKey, quotedNames } from '../voters/compare.ts'
+import { comparePeople, finderOf, labelOf, personKey, quotedNames } from '../voters/compare.ts'
 import { canNote } from '../voters/fixed-registers.ts'
 import type { Registered } from '../voters/register.ts'
 import type { Voter } from '../voters/voter-list.ts'
@@ -59,27 +59,51 @@ export async function otherExchanges(
 }
 
 /** Returns the hash of the accepted roll, or those of the rolls that can still be accepted. */
-function hashesOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[] {
+export function hashesOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[] {
   return (roll === undefined ? rolls : [roll]).map(({ hash }) => hash)
 }
 
-/** Sets apart the registers that have exactly the tickets of another exchange's roll, and finds their people. */
+/** Returns the roll that has exactly the tickets of a register. */
+export function rollOfRegister(register: Register): { entries: readonly RollEntry[]; hash: Uint8Array } {
+  const tickets = register.map((person) => person.credentialOf()).sort(compareCredentials)
+  const entries = tickets.map((credential) => ({ credential, weight: 1n }))
+  return { entries, hash: rollHash({ entries, isWeighted: false }) }
+}
+
+/** Whether this roll of an exchange is accepted, or has the signature of this registrar. */
+function isVouched({ roll, rolls }: ElectionRecord, hash: Uint8Array, signer: Signer | undefined): boolean {
+  const isOwn = (key: Uint8Array): boolean => signer !== undefined && equalBytes(key, signer.pen.publicKey)
+  return roll !== undefined || rolls.some((one) => equalBytes(one.hash, hash) && one.signers.some(isOwn))
+}
+
+/**
+ * Sets apart the registers that have exactly the tickets of another exchange's roll, and finds their people.
+ * One registrar alone can publish a copy of any roll there. Such a copy is left out, and
+ * {@link requireOneGroupEach} warns that its exchange was not compared.
+ */
 export function splitRegisters(
   registers: readonly Register[],
   ownHash: Uint8Array,
   others: readonly CertifiedExchange[],
   list: readonly Voter[],
+  signer?: Signer,
 ): { readonly own: readonly Register[]; readonly given: readonly Holders[] } {
   if (others.length === 0 || registers.length === 1) return { own: registers, given: [] }
   const own: Register[] = []
   const given: Holders[] = []
+  const find = finderOf(list)
   for (const register of registers) {
-    const tickets = register.map((person) => person.credentialOf()).sort(compareCredentials)
-    const entries = tickets.map((credential) => ({ credential, weight: 1n }))
-    const hash = rollHash({ entries, isWeighted: false })
+    const { entries, hash } = rollOfRegister(register)
+    const tickets = entries.map(({ credential }) => credential)
     const owners = others.filter(({ read }) => hashesOf(read.record).some((one) => equalBytes(one, hash)))
     if (owners.length === 0 || equalBytes(hash, ownHash)) own.push(register)
+    const hasWeight = ({ weight }: Exchange): boolean => register.every((one) => find(one)?.weight === weight)
+    const isCopy = (exchange: Exchange): boolean =>
+      equalBytes(hash, ownHash) ||
+      tickets.some((ticket) => groupOf(ticket, exchange.groups) !== exchange.group) ||
+      (!hasWeight(exchange) && owners.some(hasWeight))
     for (const exchange of owners) {
+      if (!isVouched(exchange.read.record, hash, signer) && isCopy(exchange)) continue
       const { voters: people } = comparePeople(entries, register, list, exchange)
       given.push({
         uuid: exchange.read.record.draft.uuid,

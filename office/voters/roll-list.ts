@@ -5,7 +5,7 @@ import { exchangeIn } from '../../election/any/index.ts'
 import type { RollEntry } from '../../election/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
-import { OfficeError, usageError } from '../error.ts'
+import { OfficeError, orFail, usageError } from '../error.ts'
 import {
   noteHolders,
   otherExchanges,
@@ -20,7 +20,7 @@ import {
   comparePeople,
   quotedNames,
 } from './compare.ts'
-import { fingerprintOf, fixRegisters } from './fixed-registers.ts'
+import { fingerprintOf, fixRegisters, heldExchanges } from './fixed-registers.ts'
 import { type Registered, readRegister } from './register.ts'
 import type { VoterList, VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
@@ -84,13 +84,14 @@ export async function compareWithList(
     compareNumbers(file, entries, path, list)
     return { compared: 'numbers', people: [], registers: [] }
   }
+  if (place !== undefined) await requireNoExchanges(place)
   const { record, signer } = place ?? {}
   const uuid = record?.draft.uuid ?? ''
   const all: (readonly Registered[])[] = []
   for (const one of files) all.push(await readRegister(uuid, one))
   const exchange = record && exchangeIn(record.draft.questions)
   const others = place === undefined ? [] : await otherExchanges(place.client, place.record)
-  const { own: registers, given } = splitRegisters(all, hash, others, list)
+  const { own: registers, given } = splitRegisters(all, hash, others, list, signer)
   const found = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
   const people = found.voters
   const holders = exchange && {
@@ -110,6 +111,17 @@ export async function compareWithList(
     if (holders !== undefined) await noteHolders(signer, holders, comparedRolls)
   }
   return { compared: 'people', people, registers }
+}
+
+/** Fails if the roll comes from exchanges. Any register of such a roll is invented. */
+async function requireNoExchanges({ client, record: { draft } }: RollPlace): Promise<void> {
+  const exchanges = orFail(await client.exchanges(orFail(await client.election(draft.uuid))))
+  if (heldExchanges(exchanges).length === 0) return
+  throw new OfficeError(
+    'register-unfit',
+    `election ${draft.uuid} has exchanges, so no register can say whose credential is whose. ` +
+      'Leave out --register. If another registrar sent you a register of this roll, tell the others',
+  )
 }
 
 /** Asks before a registrar signs a roll that lacks people, because an accepted roll cannot be changed. */

@@ -24,6 +24,7 @@ import { DoubtfulRefusal, send } from '../transact.ts'
 import { fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
 import { listed, type PaperVoter, readPaperVoters } from './paper-voters.ts'
 import { readRegister } from './register.ts'
+import { withoutUnusedRegisters } from './unused-registers.ts'
 import type { VoterOptions } from './voter-list.ts'
 
 export interface StrikeOptions extends OfficeOptions, VoterOptions {
@@ -59,10 +60,14 @@ interface Strike {
 export async function strikeVoters(
   uuid: string,
   file: string,
-  options: StrikeOptions,
+  given: StrikeOptions,
   desk: Desk,
 ): Promise<Strike> {
-  const voters = await readPaperVoters(uuid, file, options.register ?? [], options, desk)
+  const options = {
+    ...given,
+    register: await withoutUnusedRegisters(uuid, given.register ?? [], given, desk),
+  }
+  const voters = await readPaperVoters(uuid, file, options.register, options, desk)
   for (const { name, registered = name, lines } of voters)
     if (lines !== undefined)
       desk.warn(
@@ -138,7 +143,8 @@ export async function checkRegisters(
   if (files.length === 0) return []
   const { record } = election
   const exchanges = heldExchanges(orFail(await client.exchanges(election)))
-  const fixed = await fixedRegisters(key, [record, ...exchanges])
+  // A register of a roll that comes from exchanges is invented, even if it was noted.
+  const fixed = await fixedRegisters(key, exchanges.length > 0 ? exchanges : [record])
   if (fixed.size === 0 || despiteRegister)
     return [
       'NOT CHECKED: whether this is the register from the time when the roll was signed. ' +
@@ -206,6 +212,7 @@ async function bothKinds(
     return { credentials: voters, tickets: [], held: [] }
   const { uuid } = election.record.draft
   const held = exchanges.map(({ read }) => read.record).filter(({ phase }) => phase === 'tallied')
+  const isExchanged = heldExchanges(exchanges).length > 0
   const tell = slowProgress(desk)
   const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]
   for (const [i, voter] of voters.entries()) {
@@ -220,8 +227,9 @@ async function bothKinds(
         if (orFail(await client.voter(where, credential)).isOnRoll) return credential
       return undefined
     }
-    const credential = await onRollOf(uuid)
-    // Another voter can hand in this voter's ticket as a credential. A key that is both is struck off as both.
+    // After an exchange, a name can only stand for a ticket.
+    const credential = isExchanged && name !== toHex(first) ? undefined : await onRollOf(uuid)
+    // Another voter can hand in this voter's ticket as a credential. Such a bare key is struck off as both.
     let ticket: Uint8Array | undefined
     if (credential !== undefined || others.length > 0)
       for (const { draft } of held) ticket ??= await onRollOf(draft.uuid)

@@ -180,7 +180,7 @@ async function check(town: Town, uuid: string, kills: readonly Kill[]): Promise<
 }
 
 async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> {
-  unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', 90_000))
+  unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', LIMIT_MS))
   const casts = credentials.map((credential) => town.client.vote(uuid, credential, [[1, 0]], 6000))
   for (const cast of await Promise.all(casts)) unwrap(cast)
 }

@@ -102,3 +102,9 @@ export async function fixedRegisters(
   const notes = (await notesOf(key)).filter((note) => rolls.some((roll) => note.startsWith(roll)))
   return new Set(notes.map((note) => note.split(' ')[2] ?? ''))
 }
+
+/** Whether a roll of so many voters can follow from these exchanges. A larger one was signed despite them. */
+export function canBeExchanged(held: readonly ElectionRecord[], voters: number): boolean {
+  const ballots = held.reduce((sum, { phase, voted }) => sum + (phase === 'tallied' ? voted : 0), 0)
+  return held.length > 0 && voters <= ballots
+}

@@ -20,7 +20,7 @@ import {
   comparePeople,
   quotedNames,
 } from './compare.ts'
-import { fingerprintOf, fixRegisters, heldExchanges } from './fixed-registers.ts'
+import { canBeExchanged, fingerprintOf, fixRegisters, heldExchanges } from './fixed-registers.ts'
 import { type Registered, readRegister } from './register.ts'
 import type { VoterList, VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
@@ -84,7 +84,7 @@ export async function compareWithList(
     compareNumbers(file, entries, path, list)
     return { compared: 'numbers', people: [], registers: [] }
   }
-  if (place !== undefined) await requireNoExchanges(place)
+  if (place !== undefined) await requireNoExchanges(place, entries.length)
   const { record, signer } = place ?? {}
   const uuid = record?.draft.uuid ?? ''
   const all: (readonly Registered[])[] = []
@@ -114,9 +114,9 @@ export async function compareWithList(
 }
 
 /** Fails if the roll comes from exchanges. Any register of such a roll is invented. */
-async function requireNoExchanges({ client, record: { draft } }: RollPlace): Promise<void> {
+async function requireNoExchanges({ client, record: { draft } }: RollPlace, voters: number): Promise<void> {
   const exchanges = orFail(await client.exchanges(orFail(await client.election(draft.uuid))))
-  if (heldExchanges(exchanges).length === 0) return
+  if (!canBeExchanged(heldExchanges(exchanges), voters)) return
   throw new OfficeError(
     'register-unfit',
     `election ${draft.uuid} has exchanges, so no register can say whose credential is whose. ` +

@@ -21,7 +21,7 @@ import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
-import { fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
+import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
 import { listed, type PaperVoter, readPaperVoters } from './paper-voters.ts'
 import { readRegister } from './register.ts'
 import { withoutUnusedRegisters } from './unused-registers.ts'
@@ -144,7 +144,8 @@ export async function checkRegisters(
   const { record } = election
   const exchanges = heldExchanges(orFail(await client.exchanges(election)))
   // A register of a roll that comes from exchanges is invented, even if it was noted.
-  const fixed = await fixedRegisters(key, exchanges.length > 0 ? exchanges : [record])
+  const isExchanged = canBeExchanged(exchanges, record.roll?.voters ?? 0)
+  const fixed = await fixedRegisters(key, isExchanged ? exchanges : [record])
   if (fixed.size === 0 || despiteRegister)
     return [
       'NOT CHECKED: whether this is the register from the time when the roll was signed. ' +
@@ -212,7 +213,7 @@ async function bothKinds(
     return { credentials: voters, tickets: [], held: [] }
   const { uuid } = election.record.draft
   const held = exchanges.map(({ read }) => read.record).filter(({ phase }) => phase === 'tallied')
-  const isExchanged = heldExchanges(exchanges).length > 0
+  const isExchanged = canBeExchanged(heldExchanges(exchanges), election.record.roll?.voters ?? 0)
   const tell = slowProgress(desk)
   const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]
   for (const [i, voter] of voters.entries()) {

@@ -112,8 +112,8 @@ function readerOf(
   return isName ? ({ name }) => name : undefined
 }
 
-/** The claims that name an account. A provider may give a look-alike of one to another person. */
-const ACCOUNT_CLAIMS: ReadonlySet<string> = new Set(['email', 'sub', 'preferred_username', 'upn'])
+/** The claims with a person's name. All others can name an account, whose look-alike may be another person's. */
+const NAME_CLAIMS: ReadonlySet<string> = new Set(['name', 'given_name', 'middle_name', 'family_name'])
 
 /** Invisible marks and the signs for kelvin, angstrom and ohm, which the comparison drops or takes for letters. */
 const FOLDED = /[\p{Cf}\u212a\u212b\u2126]/u
@@ -122,6 +122,6 @@ function claimText(claims: Claims, claim: string): string {
   const value = claims[claim]
   const single: unknown = Array.isArray(value) && value.length === 1 ? value[0] : value
   const text = typeof single === 'string' || typeof single === 'number' ? String(single) : ''
-  const isLookAlike = ACCOUNT_CLAIMS.has(claim) && FOLDED.test(text)
+  const isLookAlike = !NAME_CLAIMS.has(claim) && FOLDED.test(text)
   return text.length > CLAIM_LENGTH_MAX || isLookAlike ? '' : text
 }

@@ -74,7 +74,10 @@ export function chooseDesk(
   const [soonest] = there
     .filter(({ notice }) => Date.now() < notice.opensAt)
     .sort((a, b) => a.notice.opensAt - b.notice.opensAt)
-  const next = untried[lot % untried.length] ?? oldest ?? soonest ?? there[0]
+  const over = there.filter(({ notice }) => Date.now() >= notice.opensAt)
+  // One desk cannot announce an enrolment that most desks have ended.
+  const waiting = 2 * over.length > there.length ? over[0] : soonest
+  const next = untried[lot % untried.length] ?? oldest ?? waiting ?? there[0]
   return next && { kind: 'there', ...next, all: desks.map(({ address }) => address) }
 }
 

@@ -192,9 +192,10 @@ async function complete(
   convictions: readonly Conviction[],
 ): Promise<ElectionRecords> {
   const { draft, phase } = read.record
-  const first = Math.min(...collection.blocks.keys())
+  const heights = [...collection.blocks.keys()].sort((a, b) => a - b)
+  const first = heights[0] ?? Number.POSITIVE_INFINITY
   const isOver = phase === 'tallied' || phase === 'abandoned'
-  const last = isOver ? Math.max(...collection.blocks.keys()) : read.height
+  const last = isOver ? (heights.at(-1) ?? 0) : read.height
   for (const { height } of convictions) {
     if (height < first || height > last || collection.has(height)) continue
     for await (const block of readOldBlocks(reader, { from: height, count: 1 })) collection.take(block, true)

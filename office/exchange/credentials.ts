@@ -55,7 +55,7 @@ export async function exchangedRoll(
   desk: Desk,
 ): Promise<ExchangedRoll> {
   const held: HeldExchange[] = []
-  const credentials = new Map<string, RollEntry>()
+  const claims = new Map<string, RollEntry & { readonly closesAt: number }>()
   for (const text of uncountedTexts(all, options.listed)) desk.warn(text)
   const wanted = heldAmong(uuid, all, options)
   for (const text of abandonedTexts(all, options.listed)) desk.warn(`${text}. Its voters cannot vote`)
@@ -73,16 +73,20 @@ export async function exchangedRoll(
       ballots: certified.record.voted,
       credentials: exchanged.length,
     })
-    // Somebody may hand in another voter's credential once it is public. So a credential keeps its greatest weight, or else that voter would lose some.
+    // A voter of a reserve can hand in a credential that an earlier exchange has made public. It keeps its owner's
+    // weight: with the other one, the result could show the owner's vote.
+    const { closesAt } = draft
     for (const credential of exchanged) {
       const key = toHex(credential)
-      if ((credentials.get(key)?.weight ?? 0n) < exchange.weight)
-        credentials.set(key, { credential, weight: exchange.weight })
+      const known = claims.get(key)
+      if (known === undefined || (known.closesAt - closesAt || Number(exchange.weight - known.weight)) > 0)
+        claims.set(key, { credential, weight: exchange.weight, closesAt })
     }
   }
+  const credentials = [...claims.values()].map(({ credential, weight }) => ({ credential, weight }))
   // If there are no credentials at all, no option helps.
-  if (credentials.size > 0) requireBallots(held, options, desk)
-  const entries = [...credentials.values()].sort((a, b) => compareCredentials(a.credential, b.credential))
+  if (credentials.length > 0) requireBallots(held, options, desk)
+  const entries = credentials.sort((a, b) => compareCredentials(a.credential, b.credential))
   return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
 }
 

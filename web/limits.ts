@@ -29,6 +29,12 @@ export const REQUEST_TIMEOUT_MS = 60_000
 export const SILENCE_MS = 90_000
 /** How long a browser may take to read an answer that is not an archive: a megabyte on the slowest line. */
 export const READING_MS = 300_000
+/** Bytes of large answers that are held until their clients have read them. */
+export const MAX_UNREAD_BYTES: number = 256 * 1024 * 1024
+/** How many of them one host may use: about four of the longest lists of elections. */
+export const MAX_UNREAD_HOST_BYTES: number = MAX_UNREAD_BYTES / 4
+/** Answers up to this size do not count, so they are never refused. A connection holds one at a time. */
+export const SMALL_ANSWER_BYTES: number = 64 * 1024
 
 // ---- questions to the node ------------------------------------------------------------------------------------------
 /** Bytes of requests that are held until the node has answered them. */

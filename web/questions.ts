@@ -27,6 +27,7 @@ import {
 } from './limits.ts'
 import { Line, Room } from './line.ts'
 import { SharedAnswers } from './shared-answers.ts'
+import { UnreadAnswers } from './unread.ts'
 
 /** How a request ended, for metrics. */
 export type Outcome = 'done' | 'busy' | 'invalid' | 'failed'
@@ -47,6 +48,8 @@ const EVERYBODY = 'everybody'
 
 /** Answers questions to the node. */
 export class Questions {
+  /** The server's other answers count here, too. */
+  readonly unread: UnreadAnswers = new UnreadAnswers()
   readonly #ask: Answerer
   readonly #lines: Readonly<Record<LineName, Line>> = {
     short: new Line(QUESTION_LINES.short),
@@ -146,7 +149,7 @@ export class Questions {
     return endsAnswer(frames.at(-1)!) ? concatAll(frames) : undefined
   }
 
-  /** Sends the answer; false if the line is too long. */
+  /** Sends the answer; false if the line is too long, or too much is unread. */
   async #answer(question: Question, response: ServerResponse): Promise<boolean> {
     const { protocol, host, signal } = question
     if (LONG.has(protocol)) {
@@ -164,7 +167,7 @@ export class Questions {
       }
     }
     const answer = await this.#whole(question, () => response.destroy())
-    if (answer === undefined) return false
+    if (answer === undefined || !this.unread.admit(host, answer.length, response)) return false
     response.writeHead(200, { ...HEADERS, 'content-length': answer.length }).end(answer)
     return true
   }

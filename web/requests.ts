@@ -2,11 +2,10 @@
 import { createHmac } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { isIP } from 'node:net'
-import { hostOfIp, type Protocol, WEB_PROTOCOLS, webPath } from '../network/index.ts'
+import { hostOfIp, WEB_PROTOCOLS, webPath } from '../network/index.ts'
 import type { Api } from './api/addresses.ts'
 import type { Headers } from './headers.ts'
-import { READING_MS } from './limits.ts'
-import type { Outcome, Questions } from './questions.ts'
+import { type Outcome, type Questions, refuseBusy } from './questions.ts'
 import { type ReadyFile, sendFile } from './static.ts'
 import { translationsAt } from './translations.ts'
 
@@ -49,7 +48,7 @@ export function createHandler(site: Site): (request: IncomingMessage, response: 
     const answered =
       protocol === undefined
         ? serveFile(site, path, request, response)
-        : serveQuestion(site, protocol, request, response)
+        : site.questions.serve(protocol, nameOf(site, request), request, response)
     answered.then(
       (outcome) => count(kind, outcome),
       () => {
@@ -67,19 +66,24 @@ function pathBelow(base: string, url: string): string {
 }
 
 async function serveFile(
-  { files, headers, home, api }: Site,
+  site: Site,
   path: string,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<Outcome> {
+  const { files, headers, home, api, questions } = site
   const isRead = request.method === 'GET' || request.method === 'HEAD'
   const file = files.get(path === '' ? 'index.html' : path) ?? (await translationsAt(home, path, headers))
   const found = path.startsWith(API)
     ? await api(path.slice(API.length), isRead)
     : file && { status: 200, file }
   if (found !== undefined && (isRead || found.status !== 200)) {
-    const timer = setTimeout(() => response.destroy(), READING_MS)
-    response.once('close', () => clearTimeout(timer))
+    // The files of the pages are in memory anyway.
+    const bytes = found.file === files.get(path || 'index.html') ? 0 : found.file.content.length
+    if (!questions.unread.admit(nameOf(site, request), bytes, response)) {
+      refuseBusy(response)
+      return 'busy'
+    }
     sendFile(found.file, request, response, found.status)
     return found.status === 200 ? 'done' : found.status === 503 ? 'busy' : 'invalid'
   }
@@ -89,14 +93,10 @@ async function serveFile(
   return 'invalid'
 }
 
-async function serveQuestion(
-  { questions, secret, isProxied }: Site,
-  protocol: Protocol,
-  request: IncomingMessage,
-  response: ServerResponse,
-): Promise<Outcome> {
+/** Returns a name for the host that asks, which does not reveal its address. */
+function nameOf({ secret, isProxied }: Site, request: IncomingMessage): string {
   const name = createHmac('sha256', secret).update(hostOf(request, isProxied)).digest('hex').slice(0, 16)
-  return questions.serve(protocol, `web-${name}`, request, response)
+  return `web-${name}`
 }
 
 /** The host that asks. A proxy adds it at the end of a header. */

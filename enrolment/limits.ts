@@ -4,6 +4,10 @@
 export const SETTINGS_BYTES_MAX: number = 64 * 1024
 /** An entry: 64 tickets, each with a ballot of two kilobytes, and a token with many claims. */
 export const ENTRY_BYTES_MAX: number = 256 * 1024
+/** Bytes of large requests that are still being read. One address may use all of them, until others ask. */
+export const UNFINISHED_BYTES_MAX: number = 128 << 20
+/** Requests up to this size do not count for that, so they are never refused: 160 MB at most. */
+export const SMALL_REQUEST_BYTES: number = 16 * 1024
 /** Characters of a token. Universities put long lists of groups into it. */
 export const TOKEN_LENGTH_MAX = 16_384
 /** Characters of the address to which a log-in returns. */

@@ -9,7 +9,7 @@ import type { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
 import type { Logger } from '../node/log.ts'
 import { OfficeError } from '../office/error.ts'
-import { type HttpAddress, hostOfIp, readCertificate, shareSockets } from '../web/index.ts'
+import { type HttpAddress, hostOfIp, Room, readCertificate, shareSockets } from '../web/index.ts'
 import type { DayCount } from './day-count.ts'
 import type { EnrolmentDesk } from './desk.ts'
 import { RefusedEntry, STATUS } from './error.ts'
@@ -19,6 +19,8 @@ import {
   ENTRY_BYTES_MAX,
   FAILURE_LOG_MS,
   REQUEST_TIMEOUT_MS,
+  SMALL_REQUEST_BYTES,
+  UNFINISHED_BYTES_MAX,
 } from './limits.ts'
 
 export interface ServerOptions {
@@ -95,7 +97,7 @@ function defineAddresses(app: FastifyInstance, desk: EnrolmentDesk, count: DayCo
   }
   // The body is JSON whatever its type says: browsers send plain text without asking first.
   app.removeAllContentTypeParsers()
-  app.addContentTypeParser('*', (_request: FastifyRequest, body: Readable) => readJson(body))
+  app.addContentTypeParser('*', jsonParser())
   app.addHook('onRequest', async (_request, reply) => void reply.headers(HEADERS))
   app.setNotFoundHandler((_request, reply) => reply.code(404).send({ error: 'there is no such address' }))
   app.setErrorHandler((error: Error & { readonly statusCode?: number }, _request, reply) => {
@@ -154,15 +156,29 @@ function hostOf({ socket }: FastifyRequest): string {
   return hostOfIp(socket.remoteAddress ?? '')
 }
 
+/** Returns a parser of bodies, which share one room while they are unfinished. */
+function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unknown> {
+  const room = new Room(UNFINISHED_BYTES_MAX, UNFINISHED_BYTES_MAX)
+  return (request, body) => {
+    const held = { host: hostOf(request), end: () => void body.destroy() }
+    return readJson(body, (bytes) => room.take(held, bytes)).finally(() => room.give(held))
+  }
+}
+
 /** Copies the parts into one buffer. Kept apart, parts of one byte would need many times their size. */
-async function readJson(body: Readable): Promise<unknown> {
+async function readJson(body: Readable, take: (bytes: number) => boolean): Promise<unknown> {
   let bytes = Buffer.alloc(0)
   let length = 0
+  let taken = 0
   try {
     for await (const part of body.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
       const end = length + part.length
       if (end > ENTRY_BYTES_MAX) throw new RefusedEntry('malformed', 'the request is malformed or too long')
       if (end > bytes.length) bytes = Buffer.concat([bytes], Math.min(2 * end, ENTRY_BYTES_MAX))
+      if (end > SMALL_REQUEST_BYTES && bytes.length > taken) {
+        if (!take(bytes.length - taken)) throw new RefusedEntry('busy', 'the desk is busy; try again later')
+        taken = bytes.length
+      }
       length += part.copy(bytes, length)
     }
     return JSON.parse(bytes.toString('utf8', 0, length))

@@ -1,0 +1,29 @@
+/** A stranger who sends large requests to an enrolment desk, and never finishes them. The desk is local. */
+import assert from 'node:assert/strict'
+import { request } from 'node:http'
+import { ENTRY_BYTES_MAX, UNFINISHED_BYTES_MAX } from '../../../enrolment/limits.ts'
+import { startServer } from '../../../enrolment/server.ts'
+
+describe('a stranger who does not finish requests to a desk', () => {
+  it('is refused when they fill their room, and small requests are still answered', async () => {
+    const server = await startServer(
+      { token: () => ({}) } as never,
+      { listen: { host: '127.0.0.1', port: 0 }, address: 'http://127.0.0.1/' },
+      { count: { add: () => undefined }, logger: {} } as never,
+    )
+    const url = `http://127.0.0.1:${server.port}/token`
+    const part = new Uint8Array(ENTRY_BYTES_MAX / 2 + 1)
+    try {
+      const status = await new Promise((resolve) => {
+        for (let bytes = 0; bytes <= UNFINISHED_BYTES_MAX; bytes += part.length)
+          request(url, { method: 'POST', agent: false }, ({ statusCode }) => resolve(statusCode))
+            .on('error', () => undefined)
+            .write(part)
+      })
+      assert.equal(status, 503)
+      assert.equal((await fetch(url, { method: 'POST', body: '{}' })).status, 200)
+    } finally {
+      await server.stop()
+    }
+  })
+})

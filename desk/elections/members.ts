@@ -32,8 +32,10 @@ export async function membersAmong(
 ): Promise<ReadonlySet<string>> {
   const ids = new Set(elections.flatMap(({ uuid }) => pollIdIn(uuid) ?? []))
   const listed = uuidsOf(elections)
-  const members = await Promise.all([...ids].map((id) => membersIn(town, id, listed)))
-  return new Set(members.flatMap((uuids) => uuids ?? []))
+  const members = new Set<string>()
+  // One at a time, so that thousands of false polls do not stand before the clerk's other reads.
+  for (const id of ids) for (const uuid of (await membersIn(town, id, listed)) ?? []) members.add(uuid)
+  return members
 }
 
 function uuidsOf(elections: readonly ElectionSummary[]): ReadonlySet<string> {

@@ -1,9 +1,11 @@
 /**
  * The trustees of an exchange open tickets that registrars have struck off (tickets.ts).
  *
- *  - **A batch** begins when MIN_BATCH_TICKETS tickets of an exchange wait, and after the closing with any number. An exchange has one batch at a time, so
- *    the tickets that are named meanwhile make the next one larger. A voter hides among those of the same batch. **A batch of one, which only the last call can make,
- *    shows which credential was that voter's.**
+ *  - **A batch** has at least MIN_BATCH_TICKETS tickets of an exchange, and after the closing any number. An
+ *    exchange has one batch at a time, so the tickets that are named meanwhile make the next one larger. A
+ *    voter hides among those of the same batch. **A batch of one shows which credential was that voter's.**
+ *  - **From protocol version 4 on**, a batch before the closing leaves MIN_BATCH_TICKETS tickets waiting.
+ *    Otherwise a registrar could leave one voter out of a list, and have that ticket opened alone at the end.
  *  - **No deadlines and no turns.** Any trustee that is still needed may publish the next shuffle, which fits one transaction. If two do so at the same time, the
  *    second one makes a new shuffle, of the first one's ciphertexts. The shuffles end when those who shuffled could also decrypt together, as in mixing.ts. Then as
  *    many decrypt. So an absent trustee holds nobody up, unless it is mandatory.
@@ -52,15 +54,17 @@ export function withDueBatches(
     if (known === undefined) byExchange.set(exchange, [position])
     else known.push(position)
   }
+  const kept = isLastCall || election.record.safeguards === undefined ? 0 : MIN_BATCH_TICKETS
   let next = election
   for (const [exchange, positions] of [...byExchange].sort(([a], [b]) => a - b)) {
     const { open } = ticketsOf(next.record)
     if (open.length === MAX_OPEN_BATCHES) break
     if (open.some((batch) => batch.exchange === exchange)) continue
-    if (!isLastCall && positions.length < MIN_BATCH_TICKETS) continue
+    const due = positions.length - kept
+    if (!isLastCall && due < MIN_BATCH_TICKETS) continue
     const state = exchangeNumbered(election, exchange, find)
     assert(state !== undefined, 'a named ticket belongs to an exchange')
-    next = withBatch(next, exchange, state, positions.slice(0, batchSize(positions.length)), log)
+    next = withBatch(next, exchange, state, positions.slice(0, batchSize(due)), log)
   }
   return next
 }

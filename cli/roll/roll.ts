@@ -130,7 +130,8 @@ export async function runStrike(
     ...(waiting === 0
       ? []
       : [
-          `${waiting} more will be: the trustees open their tickets as soon as ${MIN_BATCH_TICKETS} wait, or after the closing. The count waits for that.`,
+          `${waiting} more will be: the trustees open their tickets in batches of at least ` +
+            `${MIN_BATCH_TICKETS}, and the rest after the closing. The count waits for that.`,
         ]),
     ...(absent === 0
       ? []

@@ -247,7 +247,8 @@ function ticketsText(tickets: number): readonly string[] {
   return tickets === 0
     ? []
     : [
-        `Nobody knows the credentials of ${tickets} of them. So the trustees open their tickets as soon as ${MIN_BATCH_TICKETS} wait, and the others after the closing.`,
+        `Nobody knows the credentials of ${tickets} of them. So the trustees open their tickets ` +
+          `in batches of at least ${MIN_BATCH_TICKETS}, and the rest after the closing.`,
         'Whoever is opened alone shows which credential it was, and whether a ballot was cast with it.',
       ]
 }

@@ -188,7 +188,7 @@ describe('psephos roll strike, if the roll comes from an exchange', () => {
       const asked = await run(strike, 1)
       assert.match(
         asked.stdout,
-        /3 voters.*the credentials of 2 of them.*as soon as 20 wait.*cannot be undone/s,
+        /3 voters.*the credentials of 2 of them.*in batches of at least 20.*cannot be undone/s,
       )
       assert.equal(recordOf(chain, ELECTION).tickets, undefined)
       const first = await run([...strike, '--yes'], 1)

@@ -8,7 +8,7 @@ describe('a stranger who does not finish requests to a desk', () => {
   it('is refused when they fill their room, and small requests are still answered', async () => {
     const server = await startServer(
       { token: () => ({}) } as never,
-      { listen: { host: '127.0.0.1', port: 0 }, address: 'http://127.0.0.1/' },
+      { listen: { host: '127.0.0.1', port: 0, isLoopback: true }, address: 'http://127.0.0.1/' },
       { count: { add: () => undefined }, logger: {} } as never,
     )
     const url = `http://127.0.0.1:${server.port}/token`

@@ -5,7 +5,7 @@
  * costs a hundred bytes of memory, and removing n pieces takes n * n steps. Most of these lists are hidden in
  * closures, so this file changes their class. A list keeps its bytes, and a short list also keeps its pieces.
  */
-import { assert } from '../base/index.ts'
+import { assert, concatAll } from '../base/index.ts'
 import { MERGED_PIECE_BYTES, UNMERGED_PIECES } from './wire-limits.ts'
 
 /** Members of the library's class. `bufs` is missing from its published interface. */
@@ -41,20 +41,10 @@ function pushMerged(pieces: Uint8Array[], piece: Uint8Array): void {
     if (before > 2 * size || before + size > MERGED_PIECE_BYTES) break
     size += before
   }
-  pieces.push(start === pieces.length ? unpinned(piece) : joined([...pieces.splice(start), piece], size))
+  pieces.push(start === pieces.length ? unpinned(piece) : concatAll([...pieces.splice(start), piece]))
 }
 
 /** Returns the piece, or a copy if the piece would keep a much larger buffer alive. */
 export function unpinned(piece: Uint8Array): Uint8Array {
   return 2 * piece.length < piece.buffer.byteLength ? new Uint8Array(piece) : piece
-}
-
-function joined(pieces: readonly Uint8Array[], size: number): Uint8Array {
-  const all = new Uint8Array(size)
-  let at = 0
-  for (const piece of pieces) {
-    all.set(piece, at)
-    at += piece.length
-  }
-  return all
 }

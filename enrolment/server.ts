@@ -9,7 +9,7 @@ import type { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
 import type { Logger } from '../node/log.ts'
 import { OfficeError } from '../office/error.ts'
-import { type HttpAddress, hostOfIp, Room, readCertificate, shareSockets } from '../web/index.ts'
+import { type HttpAddress, hostOfIp, oneAtATime, Room, readCertificate, shareSockets } from '../web/index.ts'
 import type { DayCount } from './day-count.ts'
 import type { EnrolmentDesk } from './desk.ts'
 import { RefusedEntry, STATUS } from './error.ts'
@@ -56,7 +56,8 @@ export async function startServer(
     forceCloseConnections: true,
     rewriteUrl: ({ url = '/' }) => (path !== '/' && url.startsWith(path) ? url.slice(path.length - 1) : url),
     serverFactory: (handler) => {
-      const server = tls?.serve(handler) ?? createServer(handler)
+      const inOrder = oneAtATime(handler)
+      const server = tls?.serve(inOrder) ?? createServer(inOrder)
       server.requestTimeout = REQUEST_TIMEOUT_MS
       server.headersTimeout = REQUEST_TIMEOUT_MS
       shareSockets(server, CONNECTIONS_MAX)

@@ -86,7 +86,7 @@ export async function listen(
  * Begins a pipelined request only when those before it are answered. On Node.js 20, a response that still waits gets no
  * `close` when its connection ends, so its handler would keep its place in a line for good.
  */
-function oneAtATime(handler: RequestListener): RequestListener {
+export function oneAtATime(handler: RequestListener): RequestListener {
   const waiting = new WeakMap<Socket, number>()
   return (request, response) => {
     if (response.socket !== null) return handler(request, response)

@@ -1,6 +1,8 @@
 /** A stranger who sends large requests to an enrolment desk, and never finishes them. The desk is local. */
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { request } from 'node:http'
+import { createConnection } from 'node:net'
 import { ENTRY_BYTES_MAX, UNFINISHED_BYTES_MAX } from '../../../enrolment/limits.ts'
 import { startServer } from '../../../enrolment/server.ts'
 
@@ -25,5 +27,23 @@ describe('a stranger who does not finish requests to a desk', () => {
     } finally {
       await server.stop()
     }
+  })
+
+  it('loses a connection on which too many requests wait behind each other', async () => {
+    const server = await startServer(
+      { notice: {} } as never,
+      { listen: { host: '127.0.0.1', port: 0, isLoopback: true }, address: 'http://127.0.0.1/' },
+      { count: { add: () => undefined }, logger: {} } as never,
+    )
+    const socket = createConnection({ host: '127.0.0.1', port: server.port })
+    const asked = 'GET /enrolment.json HTTP/1.1\r\nhost: a\r\n'
+    socket.write(`${`${asked}\r\n`.repeat(99)}${asked}connection: close\r\n\r\n`)
+    let answers = ''
+    socket.on('data', (part) => {
+      answers += part
+    })
+    await once(socket, 'close').catch(() => undefined)
+    await server.stop()
+    assert.ok(answers.split('HTTP/1.1 200').length < 100)
   })
 })

@@ -131,7 +131,7 @@ export async function runStrike(
       ? []
       : [
           `${waiting} more will be: the trustees open their tickets in batches of at least ` +
-            `${MIN_BATCH_TICKETS}, and the rest after the closing. The count waits for that.`,
+            `${MIN_BATCH_TICKETS} of the same exchange, and the rest after the closing. The count waits for that.`,
         ]),
     ...(absent === 0
       ? []

@@ -9,7 +9,7 @@ import { readBytesAs } from '../files.ts'
 import { PAPER_FAULTS_MAX, VOTERS_BYTES_MAX } from '../limits.ts'
 import { cellsOf, labelOf } from './compare.ts'
 import type { Person } from './directory.ts'
-import { missingBeside } from './missing.ts'
+import { enrolledBeside, missingBeside } from './missing.ts'
 import { nameKey } from './names.ts'
 import { readPaperCode } from './paper-codes.ts'
 import {
@@ -78,8 +78,11 @@ export async function readPaperVoters(
   const all = await listedVoters(registers, options)
   // A file of voting codes has every voter.
   const isWhole = all.length > 0 || people.every(({ isSecret }) => isSecret)
-  const join = options.voters === undefined ? electorateWithMissing : electorateOf
-  const rows = matchPaperList(list, join(people, all), isWhole)
+  const electorate =
+    options.voters === undefined
+      ? electorateWithMissing(people, [...all, ...(await enrolledBeside(registers))])
+      : electorateOf(people, all)
+  const rows = matchPaperList(list, electorate, isWhole)
   const notes = rows.flatMap((row) =>
     'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],
   )

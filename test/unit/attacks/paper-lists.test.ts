@@ -55,6 +55,22 @@ describe('lists of a polling station', () => {
     }
   })
 
+  it('do not strike off the namesake of a voter who is only in the register of a reserve', () =>
+    inTemporaryDirectory(async (folder) => {
+      const registers = { [UUID]: REGISTER, xVDErXArD7asnG: `${REGISTER}\nBen,${'5'.repeat(64)},99,` }
+      for (const [uuid, text] of Object.entries(registers)) {
+        await mkdir(join(folder, uuid))
+        await writeFile(join(folder, uuid, 'register.csv'), text)
+      }
+      const read = async (list: string): Promise<unknown> => {
+        await writeFile(join(folder, 'list.csv'), list)
+        const held = [join(folder, UUID, 'register.csv')]
+        return readPaperVoters(UUID, join(folder, 'list.csv'), held, {}, { confirms: async () => true })
+      }
+      await assert.rejects(read('name\nBen\n'), /line 2: "Ben" \(several/)
+      await read('name,number\nAda,\nBen,12\n')
+    }))
+
   it('lose no voter whose name reads as a heading or sum', async () => {
     await assert.rejects(found('Jina\nAda\n'), /line 1: "Jina"/)
     await assert.rejects(found('Ada\nJina\nBen\n'), /line 1: "Ada"; line 2: "Jina"/)

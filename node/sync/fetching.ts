@@ -82,10 +82,12 @@ export class Fetching {
 
   /**
    * Whether certificates have proved that this node misses blocks. It stays true until all proven blocks are here,
-   * and fetching has ended or goes on for claims alone.
+   * and the head is recent, or fetching has ended or goes on for claims alone. So a claim of a higher block does not
+   * keep a node with a recent head from voting.
    */
   get isBehind(): boolean {
-    if (this.#hasAllProven() && !(this.#isRunning && this.mayBeBehind)) this.#isBehind = false
+    const mayFetchMore = this.#isRunning && this.mayBeBehind && this.#isHeadOld()
+    if (this.#hasAllProven() && !mayFetchMore) this.#isBehind = false
     return this.#isBehind
   }
 
@@ -134,13 +136,17 @@ export class Fetching {
     return this.#highestProven <= this.#dependencies.chain.height()
   }
 
+  #isHeadOld(): boolean {
+    const { chain, clock } = this.#dependencies
+    return clock.now() - chain.state().head.time >= BLOCKS_TIMEOUT_MS
+  }
+
   /** Being one block behind is normal. So a new block shows nothing, or a peer could hold a node by relaying each. */
   #noteProgress(): void {
     const { chain, clock } = this.#dependencies
     const isBehind = this.#highestProven > chain.height() + 1
-    const isOld = clock.now() - chain.state().head.time >= BLOCKS_TIMEOUT_MS
     if (isBehind) this.#isBehind = true
-    if (isBehind || isOld) this.#behindAt = clock.monotonic()
+    if (isBehind || this.#isHeadOld()) this.#behindAt = clock.monotonic()
   }
 
   /** Fetches a peer's block at the height of our head. Rejects with `fork` if a quorum has signed a different block there. */

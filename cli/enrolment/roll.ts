@@ -45,7 +45,7 @@ function missingText(missing: string, { election, isExchange }: MadeRolls): read
 }
 
 function faultText({ desk, detail, people }: MergeFault): string {
-  const who = people.length === 0 ? '' : `: ${listText(people)}`
+  const who = people.length === 0 ? '' : `: ${people.join(', ')}`
   return `${desk === undefined ? '' : `${desk}'s desk: `}${detail}${who}`
 }
 

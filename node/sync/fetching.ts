@@ -126,6 +126,8 @@ export class Fetching {
       for (const { done } of this.#underWay.values()) done.abort()
       await Promise.all(tasks)
       this.#arrived.clear()
+      // Only a faulty validator may have the certificate of a dropped block, so the node must not wait for it.
+      this.#highestProven = 0
       this.#heldBytes = 0
       this.#isRunning = false
     }

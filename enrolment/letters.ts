@@ -22,8 +22,10 @@ export interface LetterRoll {
   /** The id (UUID) of the election or exchange. */
   readonly election: string
   readonly people: readonly Enrollee[]
-  /** Entries for an exchange in reserve, whose register is that of the first one. */
+  /** Entries for an exchange in reserve, whose directory has no register. */
   readonly unnamed: readonly RollEntry[]
+  /** The owners of these entries, if the letters of the first exchange have `reserve-register.csv`. */
+  readonly owners?: readonly Enrollee[]
 }
 
 /**
@@ -39,7 +41,16 @@ export async function readLetters(
   const known = new Directory<Listed>(people.all)
   const find = finderOf(people.all, known)
   const enrolled = new Set([...rolls.values()].flatMap((all) => all.map(({ person }) => person.place)))
+  const holdersIn = async (election: string, register: string): Promise<readonly Enrollee[]> =>
+    (await readRegister(election, register)).map((holder) => {
+      const person = find(holder)
+      if (person !== undefined) return { person, credential: holder.credentialOf() }
+      const fault =
+        known.find(holder) === 'several' ? 'is the name of several voters' : 'is not on the list of voters'
+      throw new OfficeError('letters-invalid', `${register}: "${labelOf(holder)}" ${fault}`)
+    })
   const letters: LetterRoll[] = []
+  const reserveRegisters: ReserveRegister[] = []
   for (const option of (await Promise.all(options.map((one) => placesIn(one, [...rolls.keys()])))).flat()) {
     const { election, directory } = placeOf(option, [...rolls.keys()])
     const register = await registerIn(directory)
@@ -54,13 +65,7 @@ export async function readLetters(
       letters.push({ election, people: [], unnamed: entries })
       continue
     }
-    const holders = (await readRegister(election, register)).map((holder) => {
-      const person = find(holder)
-      if (person !== undefined) return { person, credential: holder.credentialOf() }
-      const fault =
-        known.find(holder) === 'several' ? 'is the name of several voters' : 'is not on the list of voters'
-      throw new OfficeError('letters-invalid', `${register}: "${labelOf(holder)}" ${fault}`)
-    })
+    const holders = await holdersIn(election, register)
     const twice = holders.filter(({ person }) => enrolled.has(person.place)).map(({ person }) => person.name)
     if (twice.length > 0)
       throw new OfficeError(
@@ -74,10 +79,50 @@ export async function readLetters(
       enrolled.add(person.place)
     }
     letters.push({ election, people: holders, unnamed: [] })
+    const [reserve] = [...exchanges].find(([, one]) => isReserveOf(one, exchanges.get(election)!)) ?? []
+    const file = await reserveRegisterIn(directory)
+    if (reserve !== undefined && file !== undefined)
+      reserveRegisters.push({ reserve, file, holders, owners: await holdersIn(reserve, file) })
   }
   requireNamedReserves(letters, exchanges)
   requireNewKeys(letters, rolls)
-  return letters
+  return reserveRegisters.reduce(withOwners, letters)
+}
+
+interface ReserveRegister {
+  /** The id (UUID) of the exchange in reserve. */
+  readonly reserve: string
+  readonly file: string
+  /** The people in the register of the first exchange. */
+  readonly holders: readonly Enrollee[]
+  /** The people in the file, with their tickets for the reserve. */
+  readonly owners: readonly Enrollee[]
+}
+
+async function reserveRegisterIn(directory: string): Promise<string | undefined> {
+  for (const name of ['reserve-register.xlsx', 'reserve-register.csv'])
+    if (await exists(join(directory, name))) return join(directory, name)
+  return undefined
+}
+
+/** Names the owners of the tickets in one `roll.json` of a reserve. The file changes no roll. */
+function withOwners(
+  letters: readonly LetterRoll[],
+  { reserve, file, holders, owners }: ReserveRegister,
+): readonly LetterRoll[] {
+  const invalid = (fault: string): OfficeError =>
+    new OfficeError('letters-invalid', `${file} ${fault}; ask for the files of these letters again`)
+  const placesOf = (all: readonly Enrollee[]): string => `${all.map(({ person }) => person.place).sort()}`
+  const ticketsOf = (all: readonly { readonly credential: Uint8Array }[]): string =>
+    `${all.map(({ credential }) => toHex(credential)).sort()}`
+  if (placesOf(owners) !== placesOf(holders))
+    throw invalid('does not have the same people as the register next to it')
+  const given = letters.filter(({ election, unnamed }) => election === reserve && unnamed.length > 0)
+  if (given.length === 0) return letters
+  const tickets = ticketsOf(owners)
+  const own = given.find((one) => one.owners === undefined && ticketsOf(one.unnamed) === tickets)
+  if (own === undefined) throw invalid(`does not have the same tickets as roll.json of exchange ${reserve}`)
+  return letters.map((one) => (one === own ? { ...one, owners } : one))
 }
 
 /** An enrolment desk sees all tickets. With one of them in a letter, its owner would be struck off in another's place. */

@@ -108,6 +108,7 @@ export async function makeRolls(
       election: uuid,
       enrollees: [...enrollees, ...own.flatMap((one) => one.people)],
       unnamed: own.flatMap((one) => one.unnamed),
+      owners: own.flatMap((one) => one.owners ?? []),
     }
   })
   const rolls = all.filter(({ enrollees, unnamed }) => enrollees.length + unnamed.length > 0)
@@ -115,12 +116,13 @@ export async function makeRolls(
   const placeOf = (uuid: string): string => (isExchange ? join(out, uuid) : out)
   for (const { election } of rolls) await requireFree(join(placeOf(election), 'roll.json'))
   const written: WrittenRoll[] = []
-  for (const { election, enrollees, unnamed } of rolls) {
+  for (const { election, enrollees, unnamed, owners } of rolls) {
     const directory = placeOf(election)
     const entries = [...entriesOf(enrollees), ...unnamed.map((one) => entryOf(one.credential, one.weight))]
     const roll = await writeRoll(directory, entries, isWeighted)
     const register = join(directory, `register.${format}`)
-    await writeRegister(register, enrollees)
+    await writeRegister(register, [...enrollees, ...owners])
+    warnOfUnnamed(election, unnamed.length - owners.length, desk)
     const isReserve = exchanges.get(election)?.isReserve === true
     written.push({ election, isReserve, voters: entries.length, roll, register })
   }
@@ -150,6 +152,15 @@ function warnOfFiles({ terms, desks, given }: Merged, desk: Desk): void {
         'A cheating desk could decide the roll: get the other files before you publish or sign it.',
     )
   for (const warning of completenessWarnings(given, terms, Date.now())) desk.warn(warning)
+}
+
+function warnOfUnnamed(reserve: string, count: number, desk: Desk): void {
+  if (count > 0)
+    desk.warn(
+      `The register of exchange ${reserve}, which is in reserve, lacks ${count} of the voters with letters. ` +
+        'If it is held, they cannot be struck off by name, and could also vote on paper. Ask for ' +
+        'reserve-register.csv of the letters; letters of earlier releases have none.',
+    )
 }
 
 async function writeRegister(path: string, enrollees: readonly Enrollee[]): Promise<void> {

@@ -1,6 +1,6 @@
 /** What one voter, one enrolment desk or one registrar tries in order to add voters, remove them, or take their votes. */
 import { strict as assert } from 'node:assert'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex, unwrap, utf8 } from '../../../base/index.ts'
@@ -166,12 +166,17 @@ describe('one enrolment desk', () => {
 describe('a registrar who makes the letters', () => {
   withTown()
 
+  let adasTicket: TestTicket | undefined
+  let warnings = ''
+
   /** Makes the rolls with letters: for the number of an exchange, the names of a register or a number of bare tickets. */
   async function withLetters(
     letters: Readonly<Record<number, readonly string[] | number>>,
     takesAdasTicket = false,
+    reserveRegister?: string,
   ): Promise<MadeRolls> {
-    const ticket = town.ticket(0)
+    adasTicket ??= town.ticket(0)
+    const ticket = adasTicket
     const place = mkdtempSync(join(directory, 'case-'))
     for (const [number, people] of Object.entries(letters)) {
       const folder = join(place, 'letters', town.uuids[Number(number)]!)
@@ -187,13 +192,19 @@ describe('a registrar who makes the letters', () => {
         (name, i) => `${name},${takesAdasTicket ? ticket.handed.credential : toHex(roll[i]!.credential)}\n`,
       )
       writeFileSync(join(folder, 'register.csv'), `name,credential\n${rows.join('')}`)
+      if (reserveRegister !== undefined)
+        writeFileSync(join(folder, 'reserve-register.csv'), `name,credential\n${reserveRegister}`)
     }
     const voters = join(place, 'voters.csv')
     writeFileSync(voters, LIST)
     const file = await town.evidence(place, 'Athens', {
       entries: [await town.entry('ada', [ticket])],
     })
-    const desk = { progress: () => {}, warn: () => {}, confirms: async () => true } as unknown as Desk
+    warnings = ''
+    const warn = (line: string): void => {
+      warnings += line
+    }
+    const desk = { progress: () => {}, warn, confirms: async () => true } as unknown as Desk
     return makeRolls([file], { voters, out: join(place, 'rolls'), letters: [join(place, 'letters')] }, desk)
   }
   const refusal = (message: RegExp): object => ({ code: 'letters-invalid', message })
@@ -205,6 +216,27 @@ describe('a registrar who makes the letters', () => {
     assert.equal((await withLetters({ 0: ['Bo'], 2: 1 })).byLetter, 1)
     await assert.rejects(withLetters({ 0: ['Bo'], 2: 2 }), refusal(/2 tickets.*names 1 people/))
     await assert.rejects(withLetters({ 0: ['Bo'], 3: 1 }), refusal(/1 tickets.*names 0 people/))
+  })
+
+  const withReserve = (rows?: string): Promise<MadeRolls> =>
+    withLetters({ 0: ['Bo', 'Eve'], 2: 2 }, false, rows)
+  const [one, two, other] = aRoll(3).map(({ credential }) => toHex(credential))
+
+  it('has the voters with letters named in the register of a reserve, or the others are warned', async () => {
+    const rollsOf = ({ rolls }: MadeRolls): readonly string[] =>
+      rolls.map(({ roll }) => readFileSync(roll, 'utf8'))
+    const made = await withReserve(`Eve,${two}\nBo,${one}\n`)
+    assert.match(readFileSync(made.rolls[1]!.register, 'utf8'), new RegExp(`Bo,${one}.*\\s+Eve,${two}`))
+    assert.equal(made.byLetter, 2)
+    assert.doesNotMatch(warnings, /struck off/)
+    assert.deepEqual(rollsOf(await withReserve()), rollsOf(made))
+    assert.match(warnings, /lacks 2 of the voters.*cannot be struck off by name/)
+  })
+
+  it('names no other people or tickets for a reserve than the letters have', async () => {
+    for (const rows of [`Bo,${one}\n`, `Bo,${one}\nAda,${two}\n`])
+      await assert.rejects(withReserve(rows), refusal(/the same people/))
+    await assert.rejects(withReserve(`Bo,${one}\nEve,${other}\n`), refusal(/the same tickets/))
   })
 
   it('gives no person a letter for more votes than the list has', () =>

@@ -58,8 +58,13 @@ export function completenessWarnings(
 function absentRegistrars(heads: readonly EvidenceHead[]): readonly string[] {
   const keys = new Set(heads.flatMap(({ registrars = [] }) => registrars))
   for (const { key } of heads) keys.delete(key.registrar)
-  return [...keys].map((key) => {
-    const said = new Set(heads.map(({ names }) => names?.[key]).filter((name) => typeof name === 'string'))
-    return quoted(said.size === 1 ? [...said][0]! : `the registrar with the key ${key}`)
-  })
+  // The warning names only the first few, so keys that one desk invents come last.
+  const lists = heads.map(({ registrars }) => new Set(registrars))
+  const times = (key: string): number => lists.filter((list) => list.has(key)).length
+  return [...keys]
+    .sort((a, b) => times(b) - times(a))
+    .map((key) => {
+      const said = new Set(heads.map(({ names }) => names?.[key]).filter((name) => typeof name === 'string'))
+      return quoted(said.size === 1 ? [...said][0]! : `the registrar with the key ${key}`)
+    })
 }

@@ -98,3 +98,5 @@ export const CAST_PAUSE_MS = 10_000
 export const FAILURE_LOG_MS: number = 10 * 60_000
 /** Maximum length of a claim that can find a person. Normalising a long run of accents takes quadratic time. */
 export const CLAIM_LENGTH_MAX = 512
+/** Maximum values in a request. An entry has 5 for each ticket; each empty list takes about 60 bytes of memory. */
+export const ENTRY_VALUES_MAX = 2048

@@ -9,7 +9,15 @@ import type { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
 import type { Logger } from '../node/log.ts'
 import { OfficeError } from '../office/error.ts'
-import { type HttpAddress, hostOfIp, oneAtATime, Room, readCertificate, shareSockets } from '../web/index.ts'
+import {
+  type HttpAddress,
+  hostOfIp,
+  oneAtATime,
+  Room,
+  readCertificate,
+  refuseExpectations,
+  shareSockets,
+} from '../web/index.ts'
 import type { DayCount } from './day-count.ts'
 import type { EnrolmentDesk } from './desk.ts'
 import { RefusedEntry, STATUS } from './error.ts'
@@ -17,6 +25,7 @@ import {
   CERTIFICATE_LOOK_MS,
   CONNECTIONS_MAX,
   ENTRY_BYTES_MAX,
+  ENTRY_VALUES_MAX,
   FAILURE_LOG_MS,
   REQUEST_TIMEOUT_MS,
   SMALL_REQUEST_BYTES,
@@ -58,6 +67,7 @@ export async function startServer(
     serverFactory: (handler) => {
       const inOrder = oneAtATime(handler)
       const server = tls?.serve(inOrder) ?? createServer(inOrder)
+      refuseExpectations(server)
       server.requestTimeout = REQUEST_TIMEOUT_MS
       server.headersTimeout = REQUEST_TIMEOUT_MS
       shareSockets(server, CONNECTIONS_MAX)
@@ -182,7 +192,10 @@ async function readJson(body: Readable, take: (bytes: number) => boolean): Promi
       }
       length += part.copy(bytes, length)
     }
-    return JSON.parse(bytes.toString('utf8', 0, length))
+    const text = bytes.toString('utf8', 0, length)
+    if (valuesIn(text) > ENTRY_VALUES_MAX)
+      throw new RefusedEntry('malformed', 'the request has too many values')
+    return JSON.parse(text)
   } catch (error) {
     throw error instanceof RefusedEntry ? error : new RefusedEntry('malformed', 'the body is no JSON')
   }
@@ -209,4 +222,17 @@ async function startTls(
   }, CERTIFICATE_LOOK_MS)
   timer.unref()
   return { serve: (handler) => server.on('request', handler), stop: () => clearInterval(timer) }
+}
+
+/** Counts the brackets and commas of JSON outside its strings. */
+function valuesIn(json: string): number {
+  let count = 0
+  let isInString = false
+  for (let i = 0; i < json.length; i++) {
+    const character = json[i]!
+    if (character === '"') isInString = !isInString
+    else if (isInString && character === '\\') i++
+    else if (!isInString && '[{,'.includes(character)) count++
+  }
+  return count
 }

@@ -64,6 +64,7 @@ export async function listen(
     createTlsServer({ ...limits, ...pemOf(certificate), handshakeTimeout: HEADERS_TIMEOUT_MS }, inOrder)
   const server: Server = tls ?? createServer(limits, inOrder)
   shareSockets(server, MAX_CONNECTIONS)
+  refuseExpectations(server)
   server.timeout = limits.silenceMs
   const connections = countConnections(server)
   await new Promise<void>((resolve, reject) => {
@@ -100,6 +101,11 @@ export function oneAtATime(handler: RequestListener): RequestListener {
       queueMicrotask(() => socket.destroyed || handler(request, response))
     })
   }
+}
+
+/** Ends a connection with an unknown `Expect` header. Node.js would queue answers to it outside every limit. */
+export function refuseExpectations(server: Server): void {
+  server.on('checkExpectation', ({ socket }) => socket.destroy())
 }
 
 function pemOf({ cert, key }: Certificate): { readonly cert: Buffer; readonly key: Buffer } {

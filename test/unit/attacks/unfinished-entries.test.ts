@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { request } from 'node:http'
 import { createConnection } from 'node:net'
-import { ENTRY_BYTES_MAX, UNFINISHED_BYTES_MAX } from '../../../enrolment/limits.ts'
+import { ENTRY_BYTES_MAX, ENTRY_VALUES_MAX, UNFINISHED_BYTES_MAX } from '../../../enrolment/limits.ts'
 import { startServer } from '../../../enrolment/server.ts'
 
 describe('a stranger who does not finish requests to a desk', () => {
@@ -24,6 +24,9 @@ describe('a stranger who does not finish requests to a desk', () => {
       })
       assert.equal(status, 503)
       assert.equal((await fetch(url, { method: 'POST', body: '{}' })).status, 200)
+      const nested = async (depth: number): Promise<number> =>
+        (await fetch(url, { method: 'POST', body: '['.repeat(depth) + ']'.repeat(depth) })).status
+      assert.deepEqual([await nested(ENTRY_VALUES_MAX), await nested(ENTRY_VALUES_MAX + 1)], [200, 400])
     } finally {
       await server.stop()
     }

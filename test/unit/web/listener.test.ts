@@ -38,6 +38,10 @@ describe('a connection to the pages', () => {
     await answerTo('POST / HTTP/1.1\r\nhost: a\r\ncontent-length: 9\r\n\r\nhalf')
   })
 
+  it('ends without an answer if a request has an unknown expectation', async () => {
+    assert.equal(await answerTo('GET / HTTP/1.1\r\nhost: a\r\nexpect: x\r\n\r\n'), '')
+  })
+
   it('ends if nobody reads the answer', async () => {
     const socket = createConnection({ host: '127.0.0.1', port: listener.port })
     socket.write('GET / HTTP/1.1\r\nhost: a\r\n\r\n')

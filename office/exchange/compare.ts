@@ -82,6 +82,21 @@ async function requireSoundExchange(
         'Do not sign a roll for it; tell the other registrars',
     )
   }
+  requireOwnTickets(record, { file, entries })
+  if (stated.groups > 1 && entries.length < EXCHANGE_VOTERS_MIN)
+    desk.warn(
+      `exchange ${uuid} has only ${count(entries.length, 'ticket')}, ` +
+        `because the administrator split the voters into ${stated.groups} groups. ` +
+        'Voters hide only within their group, so registrars can tell or guess whose credential is whose. ' +
+        'Fewer groups would do: ask the administrator for a new draft.',
+    )
+}
+
+/** Fails if the roll is for an exchange, and has a ticket of another group. */
+export function requireOwnTickets(record: ElectionRecord, { file, entries }: Omit<OtherRoll, 'hash'>): void {
+  const { uuid, questions } = record.draft
+  const stated = exchangeIn(questions)
+  if (stated === undefined) return
   // The ledger cannot strike off such a ticket if its owner votes on paper.
   const strays = entries.filter(({ credential }) => groupOf(credential, stated.groups) !== stated.group)
   if (strays.length > 0)
@@ -89,12 +104,5 @@ async function requireSoundExchange(
       'roll-differs',
       `${file} has tickets of another group than that of exchange ${uuid} (${strays.length} of ${entries.length}); ` +
         'use the roll that was made for this exchange',
-    )
-  if (stated.groups > 1 && entries.length < EXCHANGE_VOTERS_MIN)
-    desk.warn(
-      `exchange ${uuid} has only ${count(entries.length, 'ticket')}, ` +
-        `because the administrator split the voters into ${stated.groups} groups. ` +
-        'Voters hide only within their group, so registrars can tell or guess whose credential is whose. ' +
-        'Fewer groups would do: ask the administrator for a new draft.',
     )
 }

@@ -39,7 +39,9 @@ export async function enrolledBeside(registers: readonly string[]): Promise<read
     for (const uuid of (await readdir(parent)).filter(isUuid))
       for (const path of [join(parent, uuid, 'register.csv'), join(parent, uuid, 'register.xlsx')]) {
         if (given.includes(path) || !(await exists(path))) continue
-        for (const { name, id = '', email = '' } of await readRegister(uuid, path))
+        // A file that was not asked for must not stop the command.
+        const people = await readRegister(uuid, path).catch(() => [])
+        for (const { name, id = '', email = '' } of people)
           voters.set(personKey({ name, id, email }), { name, id, email, weight: 1n })
       }
   return [...voters.values()]

@@ -46,10 +46,13 @@ export function electorateWithMissing<T extends Person>(
   missing: readonly Voter[],
 ): Electorate<T & Enrolled> {
   const find = finderOf(missing)
+  const marksOf = ({ id, email }: Person): readonly string[] => keysOf([id, email])
+  // Registers without any number or address can only be compared by name.
+  const hasOnlyNames = registered.every((person) => marksOf(person).length === 0)
   const isSame = (person: Person, voter: Voter | undefined): boolean => {
     if (voter === undefined) return false
-    const marks = keysOf([person.id, person.email])
-    return marks.length === 0 || keysOf([voter.id, voter.email]).some((mark) => marks.includes(mark))
+    const [own, other] = [marksOf(person), marksOf(voter)]
+    return hasOnlyNames || own.length + other.length === 0 || other.some((mark) => own.includes(mark))
   }
   const found = new Set(registered.filter((person) => isSame(person, find(person))).map(find))
   return { people: registered, absent: missing.filter((voter) => !found.has(voter)) }

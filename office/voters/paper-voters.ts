@@ -142,7 +142,9 @@ const REASONS: Readonly<Record<Doubt, string>> = {
   differs:
     ' (the register has this name with another number or address; if it is the same person, correct the line ' +
     'or add --voters, and if it is a person who has not enrolled, delete it)',
-  absent: ' (this voter is on the list of voters; delete the line if the voter has not enrolled)',
+  absent:
+    ' (this voter is on the list of voters; check with your own list, --voters, and only then delete the ' +
+    'line if the voter has not enrolled)',
   note:
     ' looks like a title, heading or sum, but is also a voter. If the voter voted on paper, write the ' +
     "voter's number or public credential in place of the name, below the heading. If not, delete or reword the line",
@@ -161,9 +163,7 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
   // number that the register lacks can be that of a namesake who was left out of the list of missing voters.
   const isUnconfirmed =
     options.voters === undefined
-      ? found.isSecret !== true &&
-        marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key)) &&
-        hasMark(found)
+      ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))
       : found.listed === undefined ||
         !(marks.length > 0 ? marks : [nameKey(line.name)]).some((key) => cellsOf(found.listed!).includes(key))
   const others = found.others.map((other) => other.credentialOf())

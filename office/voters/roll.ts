@@ -16,7 +16,7 @@ import {
 } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, ofFile, orFail } from '../error.ts'
-import { requireExchanged } from '../exchange/compare.ts'
+import { requireExchanged, requireOwnTickets } from '../exchange/compare.ts'
 import { warnOfUncomparedGroups } from '../exchange/groups.ts'
 import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
@@ -57,7 +57,7 @@ export interface SignedRoll {
 
 /** Options of {@link publishRollFile} and {@link signRollFile}. */
 export interface SigningOptions extends OfficeOptions, ListOptions {
-  /** Signs any roll, even if it does not follow from the exchanges of the election. */
+  /** Signs a roll even if it does not follow from the exchanges of the election. */
   readonly despiteExchange?: boolean
   /** Goes on without the voters of exchanges that were abandoned, together with their reserve. */
   readonly withoutAbandoned?: boolean
@@ -177,6 +177,7 @@ async function requireRight(
 ): Promise<boolean> {
   await showBeforeSigning(orFail(await client.custody(uuid)), desk)
   if (options.despiteExchange === true) {
+    requireOwnTickets(orFail(await client.election(uuid)).record, roll)
     desk.warn('this roll is not compared with the exchanges of the election, as you asked')
     return false
   }

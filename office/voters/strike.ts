@@ -6,6 +6,7 @@
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import type { CertifiedElection } from '../../client/index.ts'
+import { exchangeIn, groupOf } from '../../election/any/index.ts'
 import { isNumbers } from '../../election/index.ts'
 import {
   type ElectionRecord,
@@ -323,12 +324,10 @@ async function sendKnown(
     if (!(error instanceof OfficeError && ['unknown-credential', 'unknown-ticket'].includes(error.code)))
       throw error
   }
-  const [keys, places] =
-    list.kind === 'rollStrike'
-      ? [list.credentials, [list.uuid]]
-      : [list.tickets, held.map(({ draft }) => draft.uuid)]
+  const keys = list.kind === 'rollStrike' ? list.credentials : list.tickets
   const [known, unknown]: [Uint8Array[], Uint8Array[]] = [[], []]
   for (const key of keys) {
+    const places = list.kind === 'rollStrike' ? [list.uuid] : exchangesFor(key, held)
     let isOnRoll = false
     for (const place of places) isOnRoll ||= orFail(await connection.client.voter(place, key)).isOnRoll
     const kind = isOnRoll ? known : unknown
@@ -336,6 +335,14 @@ async function sendKnown(
   }
   const rest = list.kind === 'rollStrike' ? { ...list, credentials: known } : { ...list, tickets: known }
   return { isSent: known.length > 0 && (await sendList(connection, rest, privateKey)), unknown }
+}
+
+/** Returns the exchanges of a ticket's own group. The ledger looks for the ticket only there. */
+function exchangesFor(ticket: Uint8Array, held: readonly ElectionRecord[]): readonly string[] {
+  return held.flatMap(({ draft }) => {
+    const stated = exchangeIn(draft.questions)
+    return stated !== undefined && groupOf(ticket, stated.groups) === stated.group ? [draft.uuid] : []
+  })
 }
 
 /** Signs and sends a list. Returns false if it has no new voter. */

@@ -2,7 +2,7 @@
 
 import { randomBytes } from '@noble/hashes/utils.js'
 import { equalBytes, fromHex, toHex } from '../base/index.ts'
-import { exchangeIn, exchangesAmong } from '../election/any/index.ts'
+import { checkedExchangesAmong, exchangeIn } from '../election/any/index.ts'
 import {
   type Counts,
   createCredential,
@@ -89,10 +89,10 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     light: lightClientOf(session),
     elections: async () => {
       const { elections, administrators } = await listElections(reader())
-      const exchanges = exchangesAmong(
-        elections.map(({ uuid }) => uuid),
-        administrators,
-      )
+      const exchanges = await checkedExchangesAmong(elections, administrators, async (uuid) => {
+        const read = await readElection(reader(), uuid).catch(() => undefined)
+        return read?.record.draft.questions
+      })
       return elections.map(({ uuid, name, phase }) => {
         const exchangeFor = exchanges.get(uuid)
         return { uuid, name, phase, ...pollOf(uuid), ...(exchangeFor !== undefined && { exchangeFor }) }

@@ -1,6 +1,6 @@
 /** `psephos election list`, `show` and `result`: what a quorum certified about elections, and about polls over several electorates. */
 import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../client/index.ts'
-import { exchangeIn, exchangesAmong } from '../../election/any/index.ts'
+import { checkedExchangesAmong, exchangeIn } from '../../election/any/index.ts'
 import { addCounts } from '../../election/index.ts'
 import { agreedTotals, type ElectionRecord } from '../../ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
@@ -22,19 +22,22 @@ import { table, toIntegers } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
 export async function runList(options: NetworkOptions, context: Context): Promise<void> {
-  const { elections, administrators, height, omitted } = await withNetwork(
+  const { elections, administrators, height, omitted, exchanges } = await withNetwork(
     options,
     context,
-    async ({ client }) => orFail(await client.elections()),
+    async ({ client }) => {
+      const list = orFail(await client.elections())
+      const exchanges = await checkedExchangesAmong(list.elections, list.administrators, async (uuid) => {
+        const read = await client.election(uuid)
+        return read.ok ? read.value.record.draft.questions : undefined
+      })
+      return { ...list, exchanges }
+    },
   )
   context.say(
     elections.length === 0
       ? 'No election yet. An administrator drafts one: psephos election draft --help'
       : table([['uuid', 'phase', 'name'], ...elections.map(({ uuid, name, phase }) => [uuid, phase, name])]),
-  )
-  const exchanges = exchangesAmong(
-    elections.map(({ uuid }) => uuid),
-    administrators,
   )
   if (exchanges.size > 0)
     context.say(

@@ -1,10 +1,10 @@
 /** The elections of the network and of this desk. */
-import { exchangesAmong } from '../../election/any/index.ts'
+import { checkedExchangesAmong } from '../../election/any/index.ts'
 import { type ElectionSummary, pollIdIn } from '../../ledger/index.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
 import { publishedPoll } from '../draft/groups.ts'
 import { ElectionFolder, electionsIn } from '../folder/election.ts'
-import type { Listed } from '../network/town.ts'
+import type { Listed, Town } from '../network/town.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
 import { dueLists } from '../polling/attendance-file.ts'
 import { timeText } from '../times.ts'
@@ -17,7 +17,7 @@ export const electionsPage: Page = {
     const { texts, town, folder, now } = visit
     const t = texts.elections
     const reading = await town!.elections()
-    const published = withoutExchanges(reading.value ?? [])
+    const published = await withoutExchanges(town!, reading.value ?? [])
     const known = new Set(published.map(({ uuid }) => uuid))
     const local = (await electionsIn(folder)).filter((uuid) => !known.has(uuid))
     const entries = entriesOf(published, await membersAmong(town!, published))
@@ -44,10 +44,11 @@ ${shown.map(([title, rows]) => html`<h2>${title}</h2><ul class="rows tasks">${ro
 }
 
 /** Leaves out exchanges, because they are among the tasks of their elections. */
-function withoutExchanges(all: readonly Listed[]): readonly ElectionSummary[] {
-  const exchanges = exchangesAmong(
-    all.map(({ uuid }) => uuid),
+async function withoutExchanges(town: Town, all: readonly Listed[]): Promise<readonly ElectionSummary[]> {
+  const exchanges = await checkedExchangesAmong(
+    all,
     all.map(({ administrator }) => administrator),
+    async (uuid) => (await town.election(uuid)).value?.record.draft.questions,
   )
   return all.filter(({ uuid }) => !exchanges.has(uuid))
 }

@@ -102,6 +102,34 @@ export function exchangesAmong(
   return found
 }
 
+/** So many records are read at a time. */
+const READS_AT_ONCE = 4
+
+/**
+ * Like {@link exchangesAmong}, but the questions decide about those that are frozen or open. Otherwise an
+ * administrator could hide a vote from the lists by a second draft. `questionsOf` gives undefined if it cannot
+ * read them. Then the uuids decide about that one and the rest, so that a silent network delays a list only once.
+ */
+export async function checkedExchangesAmong(
+  elections: readonly { readonly uuid: string; readonly phase: string }[],
+  administrators: readonly string[],
+  questionsOf: (uuid: string) => Promise<readonly AnyQuestion[] | undefined>,
+): Promise<ReadonlyMap<string, string>> {
+  const uuids = elections.map(({ uuid }) => uuid)
+  const found = new Map(exchangesAmong(uuids, administrators))
+  const due = elections.filter(({ uuid, phase }) => found.has(uuid) && ['frozen', 'open'].includes(phase))
+  while (due.length > 0) {
+    const some = due.splice(0, READS_AT_ONCE)
+    const read = await Promise.all(some.map(({ uuid }) => questionsOf(uuid)))
+    for (const [i, { uuid }] of some.entries()) {
+      const questions = read[i]
+      if (questions !== undefined && exchangeIn(questions)?.election !== found.get(uuid)) found.delete(uuid)
+    }
+    if (read.includes(undefined)) break
+  }
+  return found
+}
+
 /** The group to which a ticket belongs. So no registrar chooses whose credentials are shuffled together. */
 export function groupOf(ticket: Uint8Array, groups: number): number {
   return Number(bigEndian(sha256(ticket)) % BigInt(groups))

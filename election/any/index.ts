@@ -22,6 +22,7 @@ export {
 } from './create-ballot.ts'
 export { createAnyElection, parseAnyElection } from './election.ts'
 export {
+  checkedExchangesAmong,
   type Exchange,
   exchangedCredentials,
   exchangeIn,

@@ -23,6 +23,8 @@ interface Listed {
   readonly elections: readonly ElectionSummary[]
   /** The key of each one's administrator. */
   readonly administrators: readonly string[]
+  /** The election of each exchange. Default: what their uuids suggest. */
+  readonly exchanges?: ReadonlyMap<string, string>
 }
 
 /** An election or a poll. */
@@ -63,12 +65,8 @@ export function entriesOf(listed: Listed): readonly Entry[] {
   const { elections, administrators } = listed
   const polls = pollsAmong(listed)
   const byId = new Map<string, ElectionSummary[]>()
-  const exchanges = [
-    ...exchangesAmong(
-      elections.map(({ uuid }) => uuid),
-      administrators,
-    ),
-  ]
+  const uuids = elections.map(({ uuid }) => uuid)
+  const exchanges = [...(listed.exchanges ?? exchangesAmong(uuids, administrators))]
   const hidden = new Set(exchanges.map(([exchange]) => exchange))
   for (const election of elections.filter(({ uuid }) => !hidden.has(uuid))) {
     // An ordinary election can have the id of a poll as its uuid.

@@ -1,4 +1,5 @@
 /** The part of the page that is loaded while the first screen is already there: the client, and the screens that it fills. */
+import { checkedExchangesAmong } from '../../election/any/index.ts'
 import { isPollId } from '../../ledger/index.ts'
 import type { Draw } from '../parts/frame.ts'
 import { electionScreen } from './election.ts'
@@ -21,7 +22,11 @@ export interface Observed {
 export async function observe({ client }: Network, id: string, words: () => Words): Promise<Observed> {
   if (id === '') {
     const listed = await answered(client.elections())
-    return { draw: () => listScreen(words(), listed), isGoingOn: true }
+    const exchanges = await checkedExchangesAmong(listed.elections, listed.administrators, async (uuid) => {
+      const read = await client.election(uuid)
+      return read.ok ? read.value.record.draft.questions : undefined
+    })
+    return { draw: () => listScreen(words(), { ...listed, exchanges }), isGoingOn: true }
   }
   const poll = isPollId(id) ? await client.poll(id) : undefined
   if (poll?.ok) return { draw: () => pollScreen(words(), poll.value), isGoingOn: !poll.value.isComplete }

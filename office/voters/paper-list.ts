@@ -46,14 +46,10 @@ export function electorateWithMissing<T extends Person>(
   missing: readonly Voter[],
 ): Electorate<T & Enrolled> {
   const find = finderOf(missing)
-  const marksOf = ({ id, email }: Person): readonly string[] => keysOf([id, email])
-  // Registers without any number or address can only be compared by name.
-  const hasOnlyNames = registered.every((person) => marksOf(person).length === 0)
-  const isSame = (person: Person, voter: Voter | undefined): boolean => {
-    if (voter === undefined) return false
-    const [own, other] = [marksOf(person), marksOf(voter)]
-    return hasOnlyNames || own.length + other.length === 0 || other.some((mark) => own.includes(mark))
-  }
+  // A letter's register has the cells of this list. Namesakes can share an address, or differ by a number alone.
+  const marksOf = ({ id, email }: Person): string => keysOf([id, email]).join('\n')
+  const isSame = (person: Person, voter: Voter | undefined): boolean =>
+    voter !== undefined && marksOf(person) === marksOf(voter)
   const found = new Set(registered.filter((person) => isSame(person, find(person))).map(find))
   return { people: registered, absent: missing.filter((voter) => !found.has(voter)) }
 }

@@ -30,8 +30,11 @@ describe('a voter whom the register knows only by name', () => {
     await assert.rejects(read(register, { 'missing.csv': LIST }), /--voters.*not enrolled/)
   })
 
-  it('is found, but marked as not checked, if the register has only names', async () => {
-    const [voter] = await read(NAMES, { 'missing.csv': LIST })
+  it('is not struck off for that namesake if the register has only names', () =>
+    assert.rejects(read(NAMES, { 'missing.csv': LIST }), /--voters.*not enrolled/))
+
+  it('is found, but marked as not checked, without a list of missing voters', async () => {
+    const [voter] = await read(NAMES, {})
     assert.equal(voter?.isUnconfirmed, true)
   })
 

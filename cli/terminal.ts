@@ -2,6 +2,7 @@
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
 import { OfficeError } from '../office/error.ts'
+import { printable } from '../office/text.ts'
 import type { Terminal } from './context.ts'
 
 /** Creates a terminal from these streams. If `input` has a raw mode, it is on while a question is open. */
@@ -21,7 +22,7 @@ function ask(
   signal?: AbortSignal,
 ): Promise<string> {
   return new Promise((resolve, reject) => {
-    output.write(question)
+    output.write(printable(question))
     const lines = createInterface({ input, output: echo, terminal: true, historySize: 0 })
     const close = (): void => {
       lines.close()

@@ -35,6 +35,14 @@ describe('a question at the terminal', () => {
     assert.deepEqual(modes, [true, false])
   })
 
+  it("passes on no control code of an election's texts", async () => {
+    const { terminal, strike, shown } = aTerminal()
+    const answer = terminal.ask('\u009b2JAda: ', 'hidden')
+    strike('\r')
+    await answer
+    assert.ok(shown().includes('Ada') && !shown().includes('\u009b'))
+  })
+
   it('in the open shows what is typed', async () => {
     const { terminal, strike, shown } = aTerminal()
     const answer = terminal.ask('Type yes: ', 'shown')

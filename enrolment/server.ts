@@ -10,6 +10,7 @@ import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest }
 import type { Logger } from '../node/log.ts'
 import { OfficeError } from '../office/error.ts'
 import {
+  ALL_REQUESTS,
   type HttpAddress,
   hostOfIp,
   oneAtATime,
@@ -66,7 +67,7 @@ export async function startServer(
     rewriteUrl: ({ url = '/' }) => (path !== '/' && url.startsWith(path) ? url.slice(path.length - 1) : url),
     serverFactory: (handler) => {
       const inOrder = oneAtATime(handler)
-      const server = tls?.serve(inOrder) ?? createServer(inOrder)
+      const server = tls?.serve(inOrder) ?? createServer(ALL_REQUESTS, inOrder)
       refuseExpectations(server)
       server.requestTimeout = REQUEST_TIMEOUT_MS
       server.headersTimeout = REQUEST_TIMEOUT_MS
@@ -211,7 +212,7 @@ async function startTls(
   if (!first.ok) throw new OfficeError('settings-invalid', first.error.detail)
   if (first.value === undefined) return undefined
   let { cert, key: secret } = first.value
-  const server = createTlsServer({ cert, key: secret })
+  const server = createTlsServer({ ...ALL_REQUESTS, cert, key: secret })
   const timer = setInterval(async () => {
     const next = await read()
     if (!next.ok) return logger.error('the new certificate cannot be used', { reason: next.error.detail })

@@ -7,6 +7,6 @@ export { GENESIS_FILE, type SiteFile, type SiteOptions, siteFiles } from './file
 export type { Headers } from './headers.ts'
 export { Line, Room } from './line.ts'
 export { type HttpAddress, httpSockets, parseHttpListen } from './listen.ts'
-export { oneAtATime, refuseExpectations } from './listener.ts'
+export { ALL_REQUESTS, oneAtATime, refuseExpectations } from './listener.ts'
 export { type RunningWeb, startWeb, type WebOptions } from './server.ts'
 export { PAGES_SETTINGS, type PagesSettings, pagesFaults } from './settings.ts'

@@ -50,6 +50,9 @@ const LIMITS: ConnectionLimits = {
   silenceMs: SILENCE_MS,
 }
 
+/** Hands requests without a `Host` to the handler, too. Node.js would queue its own answers outside every limit. */
+export const ALL_REQUESTS = { requireHostHeader: false } as const
+
 /** Listens at `place` (HOST:PORT), with TLS if there is a certificate. Throws a `WebError` if that fails. */
 export async function listen(
   place: string,
@@ -59,10 +62,11 @@ export async function listen(
 ): Promise<Listener> {
   const { host, port } = parseHttpListen(place)!
   const inOrder = oneAtATime(handler)
+  const options = { ...limits, ...ALL_REQUESTS }
   const tls =
     certificate &&
-    createTlsServer({ ...limits, ...pemOf(certificate), handshakeTimeout: HEADERS_TIMEOUT_MS }, inOrder)
-  const server: Server = tls ?? createServer(limits, inOrder)
+    createTlsServer({ ...options, ...pemOf(certificate), handshakeTimeout: HEADERS_TIMEOUT_MS }, inOrder)
+  const server: Server = tls ?? createServer(options, inOrder)
   shareSockets(server, MAX_CONNECTIONS)
   refuseExpectations(server)
   server.timeout = limits.silenceMs
@@ -93,7 +97,9 @@ export function oneAtATime(handler: RequestListener): RequestListener {
     if (response.socket !== null) return handler(request, response)
     const { socket } = request
     const count = (waiting.get(socket) ?? 0) + 1
-    if (count > MAX_PIPELINED_REQUESTS) return void socket.destroy()
+    // A body that waits in chunks of one byte takes a hundred times its size.
+    const isChunked = request.headers['transfer-encoding'] !== undefined
+    if (count > MAX_PIPELINED_REQUESTS || isChunked) return void socket.destroy()
     waiting.set(socket, count)
     response.once('socket', () => {
       waiting.set(socket, waiting.get(socket)! - 1)

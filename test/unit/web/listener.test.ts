@@ -53,14 +53,18 @@ describe('a connection to the pages', () => {
 
 describe('pipelined requests', () => {
   /** Sends requests at once to a server that answers the first `answered` ones. Returns the paths that were handled. */
-  async function handledOf(count: number, answered: number): Promise<readonly string[]> {
+  async function handledOf(
+    count: number,
+    answered: number,
+    headers = 'host: a\r\n',
+  ): Promise<readonly string[]> {
     const handled: string[] = []
     const listener = await listen('127.0.0.1:0', undefined, ({ url = '' }, response) => {
       if (handled.push(url) <= answered) setImmediate(() => response.end())
       else setImmediate(() => response.destroy())
     })
     const socket = createConnection({ host: '127.0.0.1', port: listener.port })
-    socket.write(Array.from({ length: count }, (_, i) => `GET /${i} HTTP/1.1\r\nhost: a\r\n\r\n`).join(''))
+    socket.write(Array.from({ length: count }, (_, i) => `GET /${i} HTTP/1.1\r\n${headers}\r\n`).join(''))
     await once(socket.resume(), 'close').catch(() => {})
     await listener.close()
     return handled
@@ -72,5 +76,6 @@ describe('pipelined requests', () => {
 
   it('end their connection if too many wait', async () => {
     assert.deepEqual(await handledOf(2 + MAX_PIPELINED_REQUESTS, 2), ['/0'])
+    assert.deepEqual(await handledOf(2 + MAX_PIPELINED_REQUESTS, 2, ''), ['/0'], 'also without a host')
   })
 })

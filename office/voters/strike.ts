@@ -213,7 +213,7 @@ async function bothKinds(
   if (exchanges.length === 0 && voters.every(({ others }) => others === undefined))
     return { credentials: voters, tickets: [], held: [] }
   const { uuid } = election.record.draft
-  const held = exchanges.map(({ read }) => read.record).filter(({ phase }) => phase === 'tallied')
+  const held = heldExchanges(exchanges).filter(({ phase }) => phase === 'tallied')
   const isExchanged = canBeExchanged(heldExchanges(exchanges), election.record.roll?.voters ?? 0)
   const tell = slowProgress(desk)
   const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]

@@ -56,7 +56,6 @@ export class Fetching {
   #isBehind = false
   /** The first height whose validators are not known yet. Blocks from here on cannot be checked, so they are not requested. */
   #unknownFrom = Number.POSITIVE_INFINITY
-  #isRunning = false
   /** Aborted to wake the loop. */
   #news = new AbortController()
   #failure: { readonly error: unknown } | undefined
@@ -81,13 +80,11 @@ export class Fetching {
   }
 
   /**
-   * Whether certificates have proved that this node misses blocks. It stays true until all proven blocks are here,
-   * and the head is recent, or fetching has ended or goes on for claims alone. So a claim of a higher block does not
-   * keep a node with a recent head from voting.
+   * Whether certificates have proved that this node misses blocks. It ends when all proven blocks are here. Claims and
+   * block times never prolong it, because a faulty validator can choose both.
    */
   get isBehind(): boolean {
-    const mayFetchMore = this.#isRunning && this.mayBeBehind && this.#isHeadOld()
-    if (this.#hasAllProven() && !mayFetchMore) this.#isBehind = false
+    if (this.#hasAllProven()) this.#isBehind = false
     return this.#isBehind
   }
 
@@ -99,7 +96,6 @@ export class Fetching {
     const { chain, clock, onChange } = this.#dependencies
     const progress = this.#createProgress()
     const tasks = new Set<Promise<void>>()
-    this.#isRunning = true
     try {
       while (!signal.aborted) {
         this.#news = new AbortController()
@@ -129,7 +125,6 @@ export class Fetching {
       // Only a faulty validator may have the certificate of a dropped block, so the node must not wait for it.
       this.#highestProven = 0
       this.#heldBytes = 0
-      this.#isRunning = false
     }
     onChange()
   }

@@ -70,7 +70,12 @@ async function isHeld(office: LogInOffice, times: LogInTimes): Promise<boolean> 
   try {
     // Key ceremonies and desks took too long: voters could not enrol in time.
     if (Date.now() - startedAt > times.enrolled * 700) return false
-    const files = await enrolAll(office, election, desks)
+    const files = await enrolAll(office, election, desks).catch((error: unknown) => {
+      if (Date.now() - startedAt < times.enrolled * 1000) throw error
+      return undefined
+    })
+    // Enrolment ended before all voters had logged in.
+    if (files === undefined) return false
     await signRoll(office, exchange, await rollOfTickets(office, election, desks.slice(0, 2)))
     if ((await settled(office, exchange, 'tallied')) !== 'tallied') return false
     const out = office.path(`roll-${uuid}`)

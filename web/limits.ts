@@ -44,9 +44,11 @@ export const MIN_HELD_PART_BYTES = 256
 /** How many of the held bytes one host may use: thousands of ballots. */
 export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
 /**
- * The lines in which questions wait, so that a line moves on within its patience. Short ones are answered from the node's memory, and one host has at most half
- * of their places. Ballots wait for their verification, many together. Long ones go as fast as they are read. The node itself gives archives to sixteen readers, and takes
- * the place of a slow one, so this line must let more through.
+ * The lines in which questions wait, so that a line moves on within its patience.
+ * Short ones are answered from the node's memory, and one host has at most half of their places.
+ * Ballots wait for their verification, many together. Long ones go as fast as they are read.
+ * The node itself gives archives to sixteen readers, and takes the place of a slow one,
+ * so this line must let more through.
  */
 export const QUESTION_LINES = {
   short: { atOnce: 8, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },

@@ -38,7 +38,8 @@ export async function requireMeant(
   if ((await listedIn(home)).some((other) => other !== id && other.startsWith(digits)))
     throw new OfficeError(
       'unknown-motion',
-      `this home has listed another motion whose id begins with ${digits}, so a validator may be cheating; read psephos governance list again, and give the whole id`,
+      `this home has listed another motion whose id begins with ${digits}, so a validator ` +
+        `may be cheating; read psephos governance list again, and give the whole id`,
     )
   const text = [`Motion ${id}:`, ...proposalLines(motion, council)].join('\n')
   if (context.terminal === undefined || context.isJson) {

@@ -152,8 +152,8 @@ not cast a ballot can no longer do so.
 
 If voters enrolled with a log-in and an exchange, registers have tickets, and nobody knows whose credential is whose. Give
 the registers of the exchanges that were held. The trustees then open the tickets: in batches of at least 20 of
-the same exchange, and the
-rest after the closing. Whoever is opened alone shows which credential it was, and whether a ballot was cast with it.`)
+the same exchange, and the rest after the closing. A ticket that is opened alone shows its voter's credential, and
+whether a ballot was cast with it.`)
     .examples(
       'psephos roll strike UUID station-3.csv --register ./letters/register.csv --key ./town/registrar-1.key --home ./town/node-1',
     )

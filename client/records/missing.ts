@@ -1,5 +1,5 @@
 /**
- * Finds acts that the peers left out. Each act is certified by its block, but nobody signs a list of all acts. However,
+ * Finds acts that the peers left out. Each act is certified by its block, but no signed list of all acts exists. However,
  * the certified record of the election says which acts must exist: who published which part of the key, who signed the
  * roll, who decrypted. Some acts do not show in the record, so their absence cannot be detected: rolls and signatures
  * that were replaced before a roll was accepted, paper totals that their registrar has corrected, and key shares of an

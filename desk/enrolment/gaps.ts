@@ -8,7 +8,7 @@ import type { Texts } from '../texts/en.ts'
 import { viewList } from '../voters/list.ts'
 import type { MadeRoll } from './counted.ts'
 
-/** Warns of voters for whom there is no exchange, and of groups that are too small to hide a voter. */
+/** Warns if voters have no exchange, or if a group is too small to hide a voter. */
 export async function gapsHtml(
   { enrolment: t }: Texts,
   { situation, folder, journal }: ElectionVisit,

@@ -17,7 +17,7 @@ import { isKept, keepRegister } from './registers.ts'
 interface Answers {
   /** No more files will come. */
   readonly isComplete: boolean
-  /** The people whom the page names may be on the rolls of two groups. */
+  /** The clerk accepts that the named people are on the rolls of two groups. */
   readonly allowsTwice: boolean
 }
 
@@ -66,8 +66,8 @@ export async function signAll(
 }
 
 /**
- * Signs a list that another registrar has published; publishes it if nobody has. A list that is accepted stays as it is. An exchange that was abandoned needs
- * none, because its reserve has one.
+ * Signs a list, and first publishes it if it is not on the network. Does nothing if a list is already
+ * accepted, or if the exchange was abandoned.
  */
 export async function signOnce(
   { folder, town }: Visit,

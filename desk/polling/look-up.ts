@@ -56,7 +56,11 @@ export async function takeHelp(visit: Visit, election: ElectionVisit, sent: Form
   const count = found.length > FOUND_MAX ? t.foundMany(found.length, FOUND_MAX) : t.found(found.length)
   return {
     found: html`<p role="status">${count}</p>
-${form('voting#help', html`${hidden('election', election.uuid)}<ul class="rows">${found.slice(0, FOUND_MAX).map((voter) => html`<li>${voterButton(voter)}</li>`)}</ul>`)}
+${form(
+  'voting#help',
+  html`${hidden('election', election.uuid)}
+<ul class="rows">${found.slice(0, FOUND_MAX).map((voter) => html`<li>${voterButton(voter)}</li>`)}</ul>`,
+)}
 ${others}`,
   }
 }

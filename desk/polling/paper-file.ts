@@ -12,7 +12,7 @@ import type { KnownVoter } from './search.ts'
 export interface PaperFile {
   readonly version: 1
   /**
-   * The lines of voters whom this registrar has not struck off. Each source keeps its own lines, and this
+   * The lines that this registrar has not struck off yet. Each source keeps its own lines, and this
    * desk is one more source, so a voter can be here several times. {@link waitingIn} has each voter once.
    */
   readonly waiting: readonly KnownVoter[]
@@ -77,7 +77,7 @@ export function waitingIn({ waiting }: PaperFile): readonly KnownVoter[] {
   return [...voters.values()]
 }
 
-/** Returns the files of other registrars that name a waiting voter whom this desk has not ticked off itself. */
+/** Returns the files of other registrars that add a waiting voter to this desk's own ticks. */
 export function sourcesIn({ waiting }: PaperFile): readonly string[] {
   const keyOf = voterKeyAmong(waiting)
   const own = new Set(waiting.filter(({ source }) => source === undefined).map(keyOf))
@@ -126,7 +126,7 @@ export function unticked(file: PaperFile, ticks: readonly string[]): PaperFile {
   return { ...file, waiting: file.waiting.filter((line) => !gone.has(keyOf(line))) }
 }
 
-/** Takes back one file of another registrar. The voters whom other sources name stay. */
+/** Takes back one file of another registrar. A voter stays if another source has that voter, too. */
 export function withoutSource(file: PaperFile, source: string): PaperFile {
   return { ...file, waiting: file.waiting.filter((voter) => voter.source !== source) }
 }

@@ -150,7 +150,11 @@ function unclearHtml({ texts }: Visit, uuid: string, { unclear }: PaperFile): Ht
   return html`<h2>${t.stillUnclear}</h2><p>${t.stillUnclearStory}</p>
 <ul class="rows">${unclear.map(
     (name) => html`<li class="batch">${foreign(name)}
-${form('paper#tick', html`${hidden('election', uuid)}${hidden('name', bareName(name))}${hidden('unclear', name)}${namedButton(t.find, t.lookFor(name), 'find')} ${namedButton(t.dropShort, t.drop(name), 'drop')}`)}</li>`,
+${form(
+  'paper#tick',
+  html`${hidden('election', uuid)}${hidden('name', bareName(name))}${hidden('unclear', name)}
+${namedButton(t.find, t.lookFor(name), 'find')} ${namedButton(t.dropShort, t.drop(name), 'drop')}`,
+)}</li>`,
   )}</ul>`
 }
 

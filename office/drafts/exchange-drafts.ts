@@ -135,7 +135,9 @@ export function exchangeWarnings(plan: ExchangePlan): readonly string[] {
     ...(safeOpensAt === undefined ? [] : [tightText(safeOpensAt, safeExchangeAt)]),
     ...(signingMs !== undefined
       ? [
-          `if a trustee is slow, registrars have ${signingMs < 60_000 ? 'no time' : `only ${durationText(signingMs)}`} to publish and sign the roll before the election opens`,
+          'if a trustee is slow, registrars have ' +
+            (signingMs < 60_000 ? 'no time' : `only ${durationText(signingMs)}`) +
+            ' to publish and sign the roll before the election opens',
         ]
       : []),
   ]

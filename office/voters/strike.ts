@@ -250,7 +250,7 @@ function ticketsText(tickets: number): readonly string[] {
     : [
         `Nobody knows the credentials of ${tickets} of them. So the trustees open their tickets ` +
           `in batches of at least ${MIN_BATCH_TICKETS} of the same exchange, and the rest after the closing.`,
-        'Whoever is opened alone shows which credential it was, and whether a ballot was cast with it.',
+        "A ticket that is opened alone shows its voter's credential, and whether a ballot was cast with it.",
       ]
 }
 

@@ -264,6 +264,12 @@ export const SYNC_BUFFER_BYTES: number = SYNC_RANGES * SYNC_RANGE_BYTES
 export const SYNC_WINDOW_BLOCKS: number = 2 * SYNC_RANGES * SYNC_BATCH_BLOCKS
 /** If the next range to import does not arrive in this time, a second peer is asked for it, so that one slow peer does not delay the rest. */
 export const SYNC_HEDGE_MS = 3000
+/** A node that misses at most this many blocks asks the second peer after SYNC_GRACE_MS: a round may wait. */
+export const SYNC_NEAR_BLOCKS = 4
+/** How often a validator asks for heights while a height that has begun is not final. */
+export const OVERDUE_STATUS_INTERVAL_MS = 500
+/** Peers that it asks each time. */
+export const OVERDUE_STATUS_PEERS = 4
 /** How often sync logs its progress. */
 export const SYNC_PROGRESS_MS = 5000
 /** How long a peer is not asked again if it sent a wrong block or another peer delivered its range first. */

@@ -235,8 +235,8 @@ async function start(parts: Parts): Promise<void> {
     addresses: transport.addresses(),
   })
   sync.start({
+    onMayVote: (mayVote) => agreement.allow(mayVote),
     onCaughtUp: (isCaughtUp) => {
-      agreement.allow(isCaughtUp)
       recheck.allow(isCaughtUp)
       trustee?.allow(isCaughtUp)
     },

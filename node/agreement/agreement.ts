@@ -86,7 +86,7 @@ export class Agreement {
     await this.#runner.start()
   }
 
-  /** Tells whether this node is caught up and may vote. */
+  /** Tells whether this node may vote. */
   allow(isAllowed: boolean): void {
     this.#runner.allow(isAllowed)
     if (isAllowed) this.#acceptance?.submit()

@@ -55,8 +55,8 @@ export interface HeightRunDependencies extends VoteSignerDependencies {
   readonly chain: Chain
   readonly journal: Journal
   readonly meter: Meter
-  /** Fetches a final block whose bytes this node does not have. */
-  readonly sync: Pick<Sync, 'wantBlock'>
+  /** Fetches a final block that this node does not have. */
+  readonly sync: Pick<Sync, 'wantBlock' | 'expectBlock'>
   readonly times: BlockTimes
   readonly proposer: Proposer
   /** Queues work behind all earlier inputs. A failure stops the node. */

@@ -1,6 +1,6 @@
 /**
  * Runs agreement, one height after the other and one input after the other. It begins a height only at the head of the
- * chain, sends messages only while the node is caught up, and recovers an interrupted height from the journal.
+ * chain, sends messages only while sync allows it, and recovers an interrupted height from the journal.
  */
 import { assert } from '../../base/index.ts'
 import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
@@ -86,6 +86,7 @@ export class Runner {
   }
 
   #work(height: number): void {
+    if (this.#options.validatorSets.selfAt(height) !== undefined) this.#dependencies.sync.expectBlock()
     void this.#post(async () => {
       if (this.#run?.height === height) await this.#run.feed({ type: 'work' })
     })

@@ -3,12 +3,14 @@
  * Blocks are imported in order, so the lowest missing heights come first. Each range goes to one peer, and each peer has one range at a time.
  *
  * The next height to import has a request slot of its own, so that neither slow peers nor a full buffer can block it. If it does not arrive in time, a second
- * peer gets the same range.
+ * peer gets the same range. Near the others' head this time is short, because they may need this node's vote.
  */
 import {
   SYNC_BATCH_BLOCKS,
   SYNC_BUFFER_BYTES,
+  SYNC_GRACE_MS,
   SYNC_HEDGE_MS,
+  SYNC_NEAR_BLOCKS,
   SYNC_RANGE_BYTES,
   SYNC_RANGES,
   SYNC_WINDOW_BLOCKS,
@@ -72,11 +74,12 @@ export function planFetches(view: FetchView): readonly FetchRange[] {
 }
 
 /** The range with the next height to import, if it is late and only one peer was asked for it. */
-function lateRange({ head, nowMs, underWay, hasArrived }: FetchView): FetchRange | undefined {
+function lateRange({ head, nowMs, free, underWay, hasArrived }: FetchView): FetchRange | undefined {
   if (hasArrived(head + 1)) return undefined
   const awaited = underWay.filter(({ from, to }) => from <= head + 1 && head + 1 < to)
   const [only] = awaited
-  return awaited.length === 1 && only !== undefined && nowMs - only.sinceMs >= SYNC_HEDGE_MS
-    ? only
-    : undefined
+  // One low claim is enough, so that a faulty peer cannot lengthen the wait with a high one.
+  const isNear = free.some(({ height }) => head < height && height <= head + SYNC_NEAR_BLOCKS)
+  const waitMs = isNear ? SYNC_GRACE_MS : SYNC_HEDGE_MS
+  return awaited.length === 1 && only !== undefined && nowMs - only.sinceMs >= waitMs ? only : undefined
 }

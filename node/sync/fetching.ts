@@ -22,6 +22,7 @@ import {
   BLOCKS_TIMEOUT_MS,
   PENALTY_BAD_BLOCK,
   SYNC_AVOID_MS,
+  SYNC_GRACE_MS,
   SYNC_HEDGE_MS,
   SYNC_PATIENCE_MS,
   SYNC_PROGRESS_MS,
@@ -74,7 +75,7 @@ export class Fetching {
     this.#news.abort()
   }
 
-  /** Whether claims of higher blocks are still a reason not to vote. */
+  /** Whether claims of higher blocks are still a reason to count as catching up. */
   get mayBeBehind(): boolean {
     return this.#dependencies.clock.monotonic() - this.#behindAt < BLOCKS_TIMEOUT_MS
   }
@@ -116,7 +117,7 @@ export class Fetching {
           continue
         }
         if (this.#underWay.size === 0) break
-        await sleep(clock, SYNC_HEDGE_MS, this.#news.signal, signal)
+        await sleep(clock, SYNC_GRACE_MS, this.#news.signal, signal)
       }
     } finally {
       for (const { done } of this.#underWay.values()) done.abort()

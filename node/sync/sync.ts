@@ -8,6 +8,8 @@
  *
  * Status requests and fetching run in separate loops, so that neither waits for the other's peers. A round of status
  * requests lasts at most STATUS_TIMEOUT_MS. Claims hold up the start only while `Fetching.mayBeBehind`.
+ * Old blocks prolong that, and a faulty validator can supply them. So BLOCKS_TIMEOUT_MS after its start a
+ * validator votes whenever it has all proven blocks, even if it still counts as catching up.
  */
 import { setMaxListeners } from 'node:events'
 import { equalBytes } from '../../base/index.ts'
@@ -18,7 +20,10 @@ import type { CommonParts } from '../chain/chain.ts'
 import { sleep, type Timer } from '../clock.ts'
 import { NodeError } from '../error.ts'
 import {
+  BLOCKS_TIMEOUT_MS,
   MAX_STATUS_PEERS,
+  OVERDUE_STATUS_INTERVAL_MS,
+  OVERDUE_STATUS_PEERS,
   PENALTY_BAD_BLOCK,
   START_STATUS_INTERVAL_MS,
   START_WAIT_MS,
@@ -32,6 +37,7 @@ import { Standings } from './standings.ts'
 
 /** The parts of the node that sync drives. */
 export interface SyncListener {
+  readonly onMayVote: (mayVote: boolean) => void
   readonly onCaughtUp: (isCaughtUp: boolean) => void
   /** Asks a peer that is a node for further information that this node needs before it votes. */
   readonly onNode: (peer: PeerName, signal: AbortSignal) => Promise<void>
@@ -51,8 +57,12 @@ export class Sync {
   /** Whether enough peers had answered, or the time was over, at the end of a round of status requests. */
   #hasAskedEnough = false
   #isCaughtUp = false
+  #mayVote = false
   /** Requests for a peer's other block at the height of our head. */
   readonly #comparisons = new Map<PeerName, Promise<void>>()
+  /** Status requests because a height is overdue. */
+  readonly #overdueAsks = new Map<PeerName, Promise<void>>()
+  #overdueTimer: Timer | undefined
   #waking = new AbortController()
   #graceTimer: Timer | undefined
   #loops: readonly Promise<void>[] = []
@@ -86,6 +96,7 @@ export class Sync {
   }
 
   afterCommit(): void {
+    this.#overdueTimer?.cancel()
     this.#fetching.wake()
     this.#updateCaughtUp()
   }
@@ -93,7 +104,8 @@ export class Sync {
   async stop(): Promise<void> {
     this.#stopping.abort()
     this.#graceTimer?.cancel()
-    await Promise.all(this.#loops)
+    this.#overdueTimer?.cancel()
+    await Promise.all([...this.#loops, ...this.#overdueAsks.values()])
     await Promise.all(this.#comparisons.values())
   }
 
@@ -139,6 +151,25 @@ export class Sync {
   wantBlock(height: number): void {
     this.#standings.claimForAll(height)
     this.#wake()
+  }
+
+  /**
+   * Asks a few nodes for their heights again and again until the next block is final here. Another validator
+   * may have the block already. It then takes no more part in this height, and a faulty proposer announces
+   * nothing.
+   */
+  expectBlock(turn = 0): void {
+    const { clock, transport } = this.#dependencies
+    this.#overdueTimer?.cancel()
+    if (this.#stopping.signal.aborted) return
+    this.#overdueTimer = clock.setTimer(OVERDUE_STATUS_INTERVAL_MS, () => {
+      const nodes = this.nodes()
+      const kept = nodes.filter((peer) => transport.isKept?.(peer) === true)
+      const others = nodes.filter((peer) => !kept.includes(peer))
+      for (const peer of [kept, others].flatMap((group) => pick(group, OVERDUE_STATUS_PEERS, turn)))
+        this.#onceAtATime(this.#overdueAsks, peer, () => this.#askOne(peer))
+      this.expectBlock(turn + 1)
+    })
   }
 
   async #keepAsking(): Promise<void> {
@@ -187,6 +218,12 @@ export class Sync {
     if (this.#isStarting && this.#hasAskedEnough)
       this.#isStarting = this.#fetching.mayBeBehind && this.#isHigherKnown()
     const isCaughtUp = !this.#isStarting && !this.#fetching.isBehind
+    const hasWaited = this.#dependencies.clock.monotonic() - this.#startedAt >= BLOCKS_TIMEOUT_MS
+    const mayVote = isCaughtUp || (hasWaited && this.#hasAskedEnough && !this.#fetching.isBehind)
+    if (mayVote !== this.#mayVote) {
+      this.#mayVote = mayVote
+      this.#listener?.onMayVote(mayVote)
+    }
     if (isCaughtUp === this.#isCaughtUp) return
     this.#isCaughtUp = isCaughtUp
     const height = this.#dependencies.chain.height()
@@ -206,10 +243,14 @@ export class Sync {
   }
 
   #compare(peer: PeerName): void {
-    if (this.#comparisons.has(peer)) return
-    const comparing = this.#guarded(this.#fetching.compare(peer, this.#stopping.signal))
-    this.#comparisons.set(peer, comparing)
-    void comparing.then(() => this.#comparisons.delete(peer))
+    this.#onceAtATime(this.#comparisons, peer, () => this.#fetching.compare(peer, this.#stopping.signal))
+  }
+
+  #onceAtATime(underWay: Map<PeerName, Promise<void>>, peer: PeerName, work: () => Promise<void>): void {
+    if (underWay.has(peer)) return
+    const working = this.#guarded(work())
+    underWay.set(peer, working)
+    void working.then(() => underWay.delete(peer))
   }
 
   async #askOne(peer: PeerName): Promise<void> {

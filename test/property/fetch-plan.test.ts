@@ -4,7 +4,9 @@ import fc from 'fast-check'
 import {
   SYNC_BATCH_BLOCKS,
   SYNC_BUFFER_BYTES,
+  SYNC_GRACE_MS,
   SYNC_HEDGE_MS,
+  SYNC_NEAR_BLOCKS,
   SYNC_RANGE_BYTES,
   SYNC_RANGES,
   SYNC_WINDOW_BLOCKS,
@@ -77,7 +79,8 @@ describe('a plan of what to fetch', () => {
         for (const _ of seconds) {
           const asked = view.underWay.filter(({ from, to }) => from <= view.head + 1 && view.head + 1 < to)
           assert.equal(asked.length, 1)
-          assert.ok(view.nowMs - asked[0]!.sinceMs >= SYNC_HEDGE_MS)
+          const isNear = view.free.some(({ height }) => height <= view.head + SYNC_NEAR_BLOCKS)
+          assert.ok(view.nowMs - asked[0]!.sinceMs >= (isNear ? SYNC_GRACE_MS : SYNC_HEDGE_MS))
           assert.equal(view.hasArrived(view.head + 1), false)
         }
         const firsts = ranges.filter((range) => !isSecond(view, range)).flatMap(heightsOf)

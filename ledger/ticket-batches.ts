@@ -22,7 +22,9 @@ import { type ElectionState, type Find, type TallyChanges, withRecord } from './
 import { type ChangeLog, ticketKey } from './image.ts'
 import { MAX_BATCH_TICKETS, MAX_OPEN_BATCHES, MIN_BATCH_TICKETS } from './limits.ts'
 import { struckOff } from './paper.ts'
+import { placeOf, weightAt } from './roll.ts'
 import { encodeNamedTicket, listsOf, type NamedTicket, withTickets } from './ticket-book.ts'
+import { strikesWeight } from './ticket-evidence.ts'
 import {
   ciphertextsIn,
   factorsIn,
@@ -234,7 +236,11 @@ export function applyTicketDecryption(
   if (neededOwners({ draft, decryptions }, exchange.ceremony).length > 0)
     return withOpen(election, batch, { ...batch, decryptions })
   const done = withOpen(election, batch, undefined)
-  return struckOff(done, work.credentials, batch.strikers, tally, log)
+  const own = work.credentials.filter((credential) => {
+    const place = placeOf(done.roll!, credential)
+    return place !== undefined && strikesWeight(done.record, exchange.record, weightAt(done.roll!, place))
+  })
+  return struckOff(done, own, batch.strikers, tally, log)
 }
 
 /** Replaces an open batch. Undefined: its tickets are opened. */

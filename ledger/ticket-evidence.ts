@@ -3,7 +3,7 @@
  * what these have signed, whatever the validators certify.
  */
 import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
-import { sortedRow } from '../election/any/index.ts'
+import { exchangeIn, sortedRow } from '../election/any/index.ts'
 import { type AnyBallot, type AnyElection, isNumbersAnswer, verifyAnyBallots } from '../election/index.ts'
 import { electionOf } from './election-state.ts'
 import { exchangeFault } from './exchange.ts'
@@ -138,4 +138,16 @@ export function provenCredentials(
   }
   const credentials = openedCredentials(exchange, ciphertexts, given)
   return credentials === undefined ? unproven('too few trustees have decrypted') : ok(credentials)
+}
+
+/**
+ * Whether an opened ticket of this exchange strikes off a credential that has this weight on the roll. A
+ * voter of a reserve can hand in a credential that an earlier exchange has made public. That one keeps its
+ * owner's weight, and must not be struck off in the voter's place. Drafts from before protocol version 4 keep
+ * the old rule, so that clients need not know when a batch was opened.
+ */
+export function strikesWeight(election: ElectionRecord, exchange: ElectionRecord, weight: bigint): boolean {
+  if ((election.safeguards?.draftedAt ?? 0) === 0) return true
+  const stated = exchangeIn(exchange.draft.questions)
+  return stated?.isReserve !== true || stated.weight === weight
 }

@@ -37,9 +37,8 @@ export async function readUrn(
   const { acts, read } = await readRecords(reader, draft.uuid)
   const struck = await readStruckOff(reader, acts, draft.registrarThreshold)
   if (record.tickets !== undefined) {
-    const { onRollOnly, readOpened } = await import('../records/opened.ts')
-    for (const credential of await onRollOnly(reader, draft.uuid, await readOpened(reader, read, acts)))
-      struck.add(credential)
+    const { readOpened } = await import('../records/opened.ts')
+    for (const credential of await readOpened(reader, read, acts)) struck.add(credential)
   }
   if (struck.size !== paper.struck)
     throw new PsephosError(

@@ -3,11 +3,12 @@
  * enough registrars have signed for each ticket, its owner for its ballot, and the trustees for each shuffle and decryption.
  */
 import { fromHex, toHex } from '../../base/index.ts'
-import { groupOf } from '../../election/any/index.ts'
+import { groupOf, isReserveOf } from '../../election/any/index.ts'
 import type { AnyBallot } from '../../election/index.ts'
 import {
   provenCiphertexts,
   provenCredentials,
+  strikesWeight,
   type Transaction,
   type TransactionOf,
 } from '../../ledger/index.ts'
@@ -21,7 +22,10 @@ import type { Act } from './types.ts'
 /** Questions to the peers at the same time. */
 const AT_ONCE = 8
 
-/** Returns the credentials, in hexadecimal, that came out of the batches of an election. Throws `urn-wrong` if something was not signed or does not verify. */
+/**
+ * Returns the credentials, in hexadecimal, that the batches of an election have struck off. Throws
+ * `urn-wrong` if something was not signed or does not verify.
+ */
 export async function readOpened(
   reader: Reader,
   election: CertifiedElection,
@@ -57,7 +61,11 @@ export async function readOpened(
     })
     const credentials = proven.ok ? provenCredentials(place, proven.value, decryptions) : proven
     if (!credentials.ok) throw wrong(batch, credentials.error.detail)
-    for (const credential of credentials.value) opened.add(toHex(credential))
+    await inGroups(credentials.value, async (credential) => {
+      const voter = await readVoter(reader, election.record.draft.uuid, credential)
+      if (voter.isOnRoll && strikesWeight(election.record, exchange.read.record, voter.weight))
+        opened.add(toHex(credential))
+    })
   }
   return opened
 }
@@ -84,7 +92,7 @@ async function transactionsOf<K extends Transaction['kind'] & Act['kind']>(
   )
 }
 
-/** The exchange on whose roll a ticket is. */
+/** The exchange on whose roll a ticket is. Like the ledger, it skips a reserve that was not needed. */
 async function exchangeOf(
   reader: Reader,
   exchanges: readonly CertifiedExchange[],
@@ -93,6 +101,8 @@ async function exchangeOf(
   for (const exchange of ticket === undefined ? [] : exchanges) {
     const { record } = exchange.read
     if (record.phase !== 'tallied' || groupOf(ticket!, exchange.groups) !== exchange.group) continue
+    const first = exchanges.find((other) => isReserveOf(exchange, other))
+    if (exchange.isReserve && first?.read.record.phase !== 'abandoned') continue
     if ((await readVoter(reader, record.draft.uuid, ticket!)).isOnRoll) return exchange
   }
   return undefined
@@ -108,19 +118,6 @@ function ballotsOf(
     if (ballot !== undefined) return ballot
     throw new PsephosError('urn-wrong', `the ticket ${toHex(ticket)} was opened and has no ballot`)
   })
-}
-
-/** Keeps the credentials that are on the roll of an election. */
-export async function onRollOnly(
-  reader: Reader,
-  uuid: string,
-  credentials: ReadonlySet<string>,
-): Promise<ReadonlySet<string>> {
-  const kept = await inGroups([...credentials], async (credential) => {
-    const { isOnRoll } = await readVoter(reader, uuid, fromHex(credential, 32) ?? new Uint8Array(32))
-    return isOnRoll ? [credential] : []
-  })
-  return new Set(kept.flat())
 }
 
 async function inGroups<T, R>(all: readonly T[], ask: (one: T) => Promise<R>): Promise<readonly R[]> {

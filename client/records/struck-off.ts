@@ -10,16 +10,17 @@ export async function readStruckOff(reader: Reader, uuid: string): Promise<Reado
   const { read, acts } = await readActs(reader, uuid)
   const { draft, paper: certified } = read.record
   const strikers = new Map<string, Set<string>>()
-  for (const { by, struck = [] } of acts)
+  for (const { by, struck = [] } of acts.filter(({ kind }) => kind === 'rollStrike'))
     for (const credential of struck)
       strikers.set(credential, (strikers.get(credential) ?? new Set()).add(by?.publicKey ?? ''))
   // Enough registrars have named the tickets from which these credentials came out.
   const opened = acts.flatMap(({ kind, struck = [] }) => (kind === 'ticketDecryption' ? struck : []))
-  const named = [...strikers].filter(([, { size }]) => size >= draft.registrarThreshold)
-  let all = new Set([...named.map(([credential]) => credential), ...opened])
+  const named = [...strikers].flatMap(([key, { size }]) => (size >= draft.registrarThreshold ? [key] : []))
+  let all = new Set([...named, ...opened])
+  // A voter can hand in a credential that is on no roll, or is another voter's. The ledger skips those.
   if (opened.length > 0 && all.size !== certified?.struck) {
-    const { onRollOnly } = await import('./opened.ts')
-    all = new Set(await onRollOnly(reader, uuid, all))
+    const { readOpened } = await import('./opened.ts')
+    all = new Set([...named, ...(await readOpened(reader, read, acts))])
   }
   if (all.size === certified?.struck) return all
   throw errorOf({

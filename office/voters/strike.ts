@@ -25,6 +25,7 @@ import { DoubtfulRefusal, send } from '../transact.ts'
 import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
 import { listed, type PaperVoter, readPaperVoters } from './paper-voters.ts'
 import { readRegister } from './register.ts'
+import { waitForLists } from './strike-wait.ts'
 import { withoutUnusedRegisters } from './unused-registers.ts'
 import type { VoterOptions } from './voter-list.ts'
 
@@ -287,22 +288,26 @@ async function strikeOff(
   const names = new Map([...credentials, ...tickets].map(({ name, credential }) => [toHex(credential), name]))
   const leftOut: LeftOut[] = []
   let sent = 0
+  let pending: List[] = []
   let record = before
   let doubt: DoubtfulRefusal | undefined
   // No proof shows which voters one registrar has named. After a doubtful answer, the other lists are still sent.
   const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnown>> => {
     if (!(error instanceof DoubtfulRefusal && error.code === 'already-struck')) throw error
     doubt = error
-    return { isSent: false, unknown: [] }
+    return { taken: [], unknown: [] }
   }
   for (const [i, list] of lists.entries()) {
-    const { isSent, unknown } = await sendKnown(connection, list, held, privateKey).catch(noteDoubt)
-    if (isSent) sent += 1
+    const { taken, unknown } = await sendKnown(connection, list, held, privateKey).catch(noteDoubt)
+    sent += taken.length
+    pending.push(...taken)
     const code = list.kind === 'rollStrike' ? 'unknown-credential' : 'unknown-ticket'
     for (const credential of unknown) leftOut.push({ name: names.get(toHex(credential))!, credential, code })
     if ((i + 1) % LISTS_AT_ONCE !== 0 && i + 1 < lists.length) continue
     const isDone = (now: ElectionRecord): boolean => listsIn(now) >= listsIn(before) + sent
-    record = orFail(await connection.client.waitFor(draft.uuid, isDone, timeoutS * 1000)).record
+    const signed = pending.map((one) => signTransaction(connection.trust.networkId, one, privateKey))
+    record = await waitForLists(connection, draft.uuid, signed, isDone, timeoutS)
+    pending = []
     desk.progress(`list ${i + 1} of ${lists.length} is final`)
   }
   if (doubt !== undefined) throw doubt
@@ -317,9 +322,9 @@ async function sendKnown(
   list: List,
   held: readonly ElectionRecord[],
   privateKey: Pen['privateKey'],
-): Promise<{ readonly isSent: boolean; readonly unknown: readonly Uint8Array[] }> {
+): Promise<{ readonly taken: readonly List[]; readonly unknown: readonly Uint8Array[] }> {
   try {
-    return { isSent: await sendList(connection, list, privateKey), unknown: [] }
+    return { taken: (await sendList(connection, list, privateKey)) ? [list] : [], unknown: [] }
   } catch (error) {
     if (!(error instanceof OfficeError && ['unknown-credential', 'unknown-ticket'].includes(error.code)))
       throw error
@@ -334,7 +339,7 @@ async function sendKnown(
     kind.push(key)
   }
   const rest = list.kind === 'rollStrike' ? { ...list, credentials: known } : { ...list, tickets: known }
-  return { isSent: known.length > 0 && (await sendList(connection, rest, privateKey)), unknown }
+  return { taken: known.length > 0 && (await sendList(connection, rest, privateKey)) ? [rest] : [], unknown }
 }
 
 /** Returns the exchanges of a ticket's own group. The ledger looks for the ticket only there. */

@@ -28,6 +28,7 @@ const SHAPE = z.object({
   closesAt: z.number(),
   begunAt: z.string().exactOptional(),
   failedAt: z.string().exactOptional(),
+  isInDoubt: z.boolean().exactOptional(),
   receipts: z.array(
     z.object({
       desk: z.string(),
@@ -55,6 +56,8 @@ export interface EnrolmentFile extends Pick<PreparedLogIn, 'nonce' | 'hidesWhoVo
    * credential.
    */
   readonly failedAt?: string
+  /** Whether a refusal may keep the entry off the roll, although most desks have stored it. */
+  readonly isInDoubt?: boolean
   /** Empty until a desk has stored the entry. */
   readonly receipts: readonly DeskReceipt[]
 }

@@ -9,6 +9,9 @@ import { reasonOfRefusal } from './refusals.ts'
 
 const NEXT = 'Repeat the command with all desks after --log-in: it logs in at the next one'
 
+export const IN_DOUBT =
+  'Enrol again with another --out, and another desk first after --log-in, or your entry may not count'
+
 /** Says what happened and what to do. `help` ends the message. */
 export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: string): OfficeError {
   const [{ code, message } = { code: 'receipt-invalid', message: '' }] = refusals
@@ -41,6 +44,7 @@ export async function markAsSent(out: string, file: EnrolmentFile, desk: string)
 /** Ends a run whose credential was handed in by an earlier one. */
 export function sayHandedIn(out: string, file: EnrolmentFile, context: Context): void {
   const { election, hidesWhoVotes, closesAt, receipts } = file
+  if (file.isInDoubt) context.warn(`a desk has refused your entry, so you may not be enrolled. ${IN_DOUBT}`)
   context.say(
     `The credential in ${out} was handed in before, and ${count(registrarsIn(receipts), 'desk')} stored it. ` +
       'Nothing was sent now.',

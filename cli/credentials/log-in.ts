@@ -36,7 +36,15 @@ import {
   readEnrolmentFile,
   writeEnrolmentFile,
 } from './enrolment-file.ts'
-import { desksAfter, markAsSent, otherLogIn, sayHandedIn, setAside, unconfirmed } from './hand-in.ts'
+import {
+  desksAfter,
+  IN_DOUBT,
+  markAsSent,
+  otherLogIn,
+  sayHandedIn,
+  setAside,
+  unconfirmed,
+} from './hand-in.ts'
 import { AGAIN, OR_NEXT, reasonOfRefusal } from './refusals.ts'
 import { type LogInResult, logInResultIn, OTHER_NONCE, openWayBack, type WayBack } from './way-back.ts'
 
@@ -83,11 +91,10 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
     const handed = await logInAndHandIn(connection, file, desk, options, context)
     const { receipts, refusals, hasMajority } = handed
     const isSure = hasMajority && doubtsIn(handed, desk.address, options.logIn).length === 0
-    await writeEnrolmentFile(out, { ...file, receipts, ...(!hasMajority && { failedAt: desk.address }) })
+    const outcome = hasMajority ? !isSure && { isInDoubt: true } : { failedAt: desk.address }
+    await writeEnrolmentFile(out, { ...file, receipts, ...outcome })
     if (!hasMajority) throw unconfirmed(handed, contactText(desk.notice))
-    const advice = isSure
-      ? 'Most desks have, which is enough'
-      : 'Enrol again with another --out, and another desk first after --log-in, or your entry may not count'
+    const advice = isSure ? 'Most desks have, which is enough' : IN_DOUBT
     for (const { desk: address, message } of refusals)
       context.warn(`desk ${address} has not stored your entry: ${message}. ${advice}`)
     await sayWhatNow(client, { ...file, receipts }, isSure, options, context)

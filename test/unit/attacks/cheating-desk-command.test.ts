@@ -1,9 +1,12 @@
 /** A voter enrols with the command, and logs in at a cheating desk. */
 import { strict as assert } from 'node:assert'
+import { writeEnrolmentFile } from '../../../cli/credentials/enrolment-file.ts'
 import { logInResultIn, OTHER_NONCE } from '../../../cli/credentials/way-back.ts'
 import { parseNotice, parseReceipt } from '../../../client/enrolment/answers.ts'
 import { doubtsIn, type HandedIn } from '../../../client/index.ts'
 import { aNotice, aReceipt } from '../../support/answering-desk.ts'
+import { withChainCommands } from '../../support/chain-commands.ts'
+import { aChain, aDraft } from '../../support/ledger-builders.ts'
 
 describe('the command, after a log-in at a cheating desk', () => {
   it('takes no reference and no token that was made for another nonce', () => {
@@ -19,6 +22,28 @@ describe('the command, after a log-in at a cheating desk', () => {
     ])
       assert.deepEqual(logInResultIn(hash, 'aa'), { refused: OTHER_NONCE }, hash)
   })
+
+  it('repeats its doubt when the voter runs it again', () =>
+    withChainCommands(aChain(), async ({ run, path }) => {
+      const [election, desk, out] = [aDraft().uuid, 'https://a.example/', path('credential')]
+      const receipt = parseReceipt(aReceipt({ network: 'ab'.repeat(32), election }, { tickets: [] }))!
+      const entry = { election, hidesWhoVotes: true, nonce: 'aa', entry: { tickets: [] }, registrar: 'a' }
+      for (const isInDoubt of [true, false]) {
+        await writeEnrolmentFile(out, { ...entry, closesAt: 1, receipts: [{ desk, receipt }], isInDoubt })
+        const { stdout, stderr } = await run(
+          'credentials',
+          'enrol',
+          '--election',
+          election,
+          '--log-in',
+          desk,
+          '--out',
+          out,
+        )
+        assert.match(stdout, /Nothing was sent now/, stderr)
+        assert.equal(/you may not be enrolled/.test(stderr), isInDoubt)
+      }
+    }))
 
   it('takes no time from a desk that it cannot write or store', () => {
     const place = { network: 'ab'.repeat(32), election: 'x' }

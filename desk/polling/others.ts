@@ -11,6 +11,7 @@ import { actions, button, field, fileForm, form, hidden, readyText } from '../fr
 import { namesText } from '../names.ts'
 import type { Town } from '../network/town.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
+import { heldExchanges } from '../tasks/enrolment.ts'
 import type { Texts } from '../texts/en.ts'
 import { dateText } from '../times.ts'
 import { checkLines } from './checked.ts'
@@ -142,10 +143,10 @@ type Kind = 'ticket' | 'credential' | 'unknown'
 /** Looks for a key in the exchanges that were held, then on the roll. Undefined if the network does not answer. */
 async function kindOf(
   town: Pick<Town, 'voter'>,
-  { uuid, situation: { exchanges = [] } }: ElectionVisit,
+  { uuid, situation }: ElectionVisit,
   credential: Uint8Array,
 ): Promise<Kind | undefined> {
-  const held = exchanges.filter(({ record }) => record.phase === 'tallied')
+  const held = heldExchanges(situation).filter(({ record }) => record.phase === 'tallied')
   for (const place of [...held.map(({ record }) => record.draft.uuid), uuid]) {
     const { value } = await town.voter(place, credential)
     if (value === undefined) return undefined

@@ -5,11 +5,12 @@ import { readInput } from '../../office/files.ts'
 import { lastRead } from '../../office/last-read.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { registersIn } from '../../office/voters/forget.ts'
-import { missingBeside } from '../../office/voters/missing.ts'
+import { enrolledBeside, missingBeside } from '../../office/voters/missing.ts'
 import { type Electorate, electorateOf, electorateWithMissing } from '../../office/voters/paper-list.ts'
 import { readRegister } from '../../office/voters/register.ts'
 import { readVoterList, type Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
+import { countedIn, registerPath } from '../enrolment/counted.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'
 import { keptRegister } from '../voters/kept-register.ts'
 import { aboutOf, type RegisteredVoter } from './search.ts'
@@ -72,7 +73,7 @@ async function peopleIn(
     const { people, absent } =
       list.length > 0
         ? electorateOf(registered.flat(), list)
-        : electorateWithMissing(registered.flat(), await missingBeside(paths).catch(() => []))
+        : electorateWithMissing(registered.flat(), await othersOf(election, registers).catch(() => []))
     const voters = people.map(({ credentialOf, isSecret: _, ...person }) => ({
       ...person,
       about: aboutOf({ ...person, others: person.listed?.others ?? [] }),
@@ -82,6 +83,17 @@ async function peopleIn(
     return { people: voters, absent }
   }
   return last.read(paths, read, election.journal.voters)
+}
+
+/** Reads the voters who are in none of these registers. A kept register lies apart from the lists of its count. */
+async function othersOf(
+  { folder }: ElectionVisit,
+  registers: ReadonlyMap<string, string>,
+): Promise<readonly Voter[]> {
+  const counted = await countedIn(folder)
+  const rolls = counted?.rolls.filter(({ election }) => registers.has(election)) ?? []
+  const paths = [...registers.values(), ...rolls.map((roll) => registerPath(folder, counted!, roll))]
+  return [...(await missingBeside(paths)), ...(await enrolledBeside(paths))]
 }
 
 /** The voters of the accepted list; none if the file is gone. */

@@ -10,7 +10,11 @@ import { blocked, CLOSED, done, isRegistrar, type Rule, todo } from './task.ts'
 const totals: Rule = (situation) => {
   const { election, registrar, nameOf } = situation
   const record = election?.record
-  if (record === undefined || (record.paper === undefined && votersOnPaper(record) === 0)) return undefined
+  if (record === undefined) return undefined
+  // One registrar alone can name a voter. That must not make the result look unfinished at other desks.
+  const hasOwnVoters = (situation.files.paper?.waiting ?? 0) + (situation.files.paper?.sent ?? 0) > 0
+  const isDue = votersOnPaper(record) > 0 || (record.paper !== undefined && hasOwnVoters)
+  if (!isDue && (record.paper?.totals ?? []).length === 0) return undefined
   if (!CLOSED.includes(record.phase)) return blocked('totals', 'not-closed')
   const { agreed, silent, needed } = paperStanding(record)
   if (agreed !== undefined) return done('totals')

@@ -34,6 +34,15 @@ describe('votes on paper', () => {
     assert.equal(tasks.find(({ id }) => id === 'totals')?.state, 'todo')
   })
 
+  it('are not asked for because one other registrar has named a voter', () => {
+    const { record, ceremony } = anElection(0)
+    const paper = { named: 1, struck: 0, totals: [] }
+    const election = { record: { ...record, paper } as unknown as ElectionRecord, ceremony }
+    const files = { hasDraft: false, isDraftComplete: false, isPrinted: false }
+    const tasks = tasksOf({ now: 0, election, files, registrar: keyOf('registrar 1'), nameOf: () => '' })
+    assert.ok(!tasks.some(({ id }) => id === 'totals'))
+  })
+
   it('that one group of a poll lacks are named beside the sum', () => {
     const electorates = [0, 2].map(
       (absent) => ({ name: `Ward ${absent}`, read: anElection(absent) }) as unknown as Electorate,

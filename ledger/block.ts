@@ -10,10 +10,10 @@ import * as ssz from '../base/ssz/index.ts'
 import { POINT_BYTES } from '../crypto/index.ts'
 import { validatorsAt } from './amendments.ts'
 import type { Decoded } from './decoded.ts'
-import { protocolVersionAt } from './governance.ts'
+import { nextRules, protocolVersionAt } from './governance.ts'
 import * as limits from './limits.ts'
 import { rulesOf } from './protocol-version.ts'
-import { type State, validatorsRoot } from './state.ts'
+import { findElection, type State, validatorsRoot } from './state.ts'
 import type { Transaction } from './transaction.ts'
 import type { Block, BlockHeader, BlockRejection } from './types.ts'
 
@@ -85,19 +85,30 @@ export interface BlockRoom {
   takes(transaction: Transaction, bytes: Uint8Array): boolean
 }
 
-export function blockRoom(): BlockRoom {
+/** The room of the block after `state`, by the rules of its protocol version. */
+export function roomAfter(state: State): BlockRoom {
+  return blockRoom(nextRules(state)?.hasSafeguards === true ? state : undefined)
+}
+
+/** With the state before the block, the work on key ceremonies is counted in full. */
+export function blockRoom(state?: State): BlockRoom {
+  /** The number of members' keys in this block, by election. */
+  const keys = new Map<string, number>()
+  const costOf = (transaction: Transaction): number =>
+    pointsOf(transaction) + (state === undefined ? 0 : ceremonyPointsOf(transaction, state, keys))
   let count = 0
   let bytes = limits.BLOCK_OVERHEAD_BYTES
   let points = 0
   const fits: BlockRoom['fits'] = (transaction, encoded) =>
     count < limits.MAX_BLOCK_TRANSACTIONS &&
     bytes + encoded.length + limits.TRANSACTION_OVERHEAD_BYTES <= limits.MAX_BLOCK_BYTES &&
-    points + pointsOf(transaction) <= limits.MAX_BLOCK_POINTS
+    points + costOf(transaction) <= limits.MAX_BLOCK_POINTS
   const takes: BlockRoom['takes'] = (transaction, encoded) => {
     if (!fits(transaction, encoded)) return false
     count += 1
     bytes += encoded.length + limits.TRANSACTION_OVERHEAD_BYTES
-    points += pointsOf(transaction)
+    points += costOf(transaction)
+    if (transaction.kind === 'ceremonyKey') keys.set(transaction.uuid, (keys.get(transaction.uuid) ?? 0) + 1)
     return true
   }
   return { fits, takes }
@@ -132,6 +143,32 @@ function pointsOf(transaction: Transaction): number {
   return 2 * transaction.shares.length + Math.floor(transaction.polynomial.length / POINT_BYTES)
 }
 
+/** The proofs and signatures in a member's key or complaint. */
+const MEMBER_POINTS = 8
+
+/**
+ * The cost of a transaction that grows with its election's ceremony. A member's key and a complaint are
+ * checked against one polynomial. The first key needs all polynomials, and so does the transaction that
+ * freezes the election: the last key, or a signature under the roll after it.
+ *
+ * `state` lacks the drafts and attempts that begin in this block, but their dealings cost more than this.
+ */
+function ceremonyPointsOf(transaction: Transaction, state: State, keys: ReadonlyMap<string, number>): number {
+  const { kind } = transaction
+  if (kind !== 'ceremonyKey' && kind !== 'ceremonyComplaint' && kind !== 'rollSignature') return 0
+  const election = findElection(state, transaction.uuid)
+  const threshold = election?.record.draft.trusteeThreshold ?? 0
+  const members = election?.ceremony.members ?? []
+  const before = members.filter(({ key }) => key !== undefined).length + (keys.get(transaction.uuid) ?? 0)
+  const own = kind === 'rollSignature' ? 0 : MEMBER_POINTS + Math.floor(threshold / 4)
+  const needsAll =
+    kind === 'ceremonyKey'
+      ? before === 0 || before + 1 === members.length
+      : kind === 'rollSignature' && before >= members.length
+  const all = needsAll ? Math.floor((members.length * threshold) / 8) : 0
+  return Math.min(limits.MAX_BLOCK_POINTS, own + all)
+}
+
 export function checkHeader(state: State, header: BlockHeader): Result<void, BlockRejection> {
   const { head, networkId } = state
   if (!equalBytes(header.networkId, networkId)) return refuse('wrong-network', 'of another network')
@@ -151,8 +188,10 @@ export function checkHeader(state: State, header: BlockHeader): Result<void, Blo
 }
 
 /** Checks the limits and the order of a block's transactions: ballots come last, ascending by id (T34). */
-export function checkArrangement(transactions: readonly Decoded[]): Result<void, BlockRejection> {
-  const room = blockRoom()
+export function checkArrangement(
+  transactions: readonly Decoded[],
+  room: BlockRoom = blockRoom(),
+): Result<void, BlockRejection> {
   for (const [i, next] of transactions.entries()) {
     if (!room.takes(next.transaction, next.bytes))
       return refuse('too-large', `transaction ${i} is one more than a block may hold`)

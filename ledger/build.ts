@@ -2,7 +2,7 @@
 
 import { assert, compareBytes } from '../base/index.ts'
 import { validatorsAt } from './amendments.ts'
-import { blockRoom } from './block.ts'
+import { roomAfter } from './block.ts'
 import { type Decoded, identified } from './decoded.ts'
 import { admit, closeWorkspace, type Execution, finished, openWorkspace } from './execute.ts'
 import { nextRules, protocolVersionAt } from './governance.ts'
@@ -42,7 +42,7 @@ export function buildWholeBlock(
   const rejected: { readonly id: Uint8Array; readonly rejection: Rejection }[] = []
   const workspace = openWorkspace(state, time, inputs)
   const taken: Decoded[] = []
-  offer(candidates, (candidate) => {
+  offer(state, candidates, (candidate) => {
     const admitted = admit(workspace, candidate)
     if (admitted.ok) taken.push(candidate)
     else rejected.push({ id: candidate.hash, rejection: admitted.error })
@@ -69,9 +69,13 @@ export function buildWholeBlock(
  * Offers the candidates that fit to `isAdmitted`, without duplicates and in a block's order. Rejected transactions have
  * a room of their own, so that they do not keep valid ones out. Beyond it they use the block's, which limits the work.
  */
-function offer(candidates: readonly Decoded[], isAdmitted: (candidate: Decoded) => boolean): void {
-  const room = blockRoom()
-  const roomOfRejected = blockRoom()
+function offer(
+  state: State,
+  candidates: readonly Decoded[],
+  isAdmitted: (candidate: Decoded) => boolean,
+): void {
+  const room = roomAfter(state)
+  const roomOfRejected = roomAfter(state)
   const seen = new Set<string>()
   const ballots: Decoded[] = []
   for (const candidate of candidates) {

@@ -15,7 +15,7 @@ import {
   type CastBallot,
 } from './apply.ts'
 import { checkBallotRate, recentBallotsOf, withRecent } from './ballot-rate.ts'
-import { blockId, checkArrangement, checkHeader } from './block.ts'
+import { blockId, checkArrangement, checkHeader, roomAfter } from './block.ts'
 import { withGrace } from './ceremony-grace.ts'
 import { encodeCeremony } from './ceremony-ssz.ts'
 import { type CeremonyMoment, countedMs } from './ceremony-time.ts'
@@ -272,7 +272,7 @@ export function executeWholeBlock(
 ): Result<Execution, BlockRejection> {
   const checked = checkHeader(state, header)
   if (!checked.ok) return checked
-  const arranged = checkArrangement(transactions)
+  const arranged = checkArrangement(transactions, roomAfter(state))
   if (!arranged.ok) return arranged
   const workspace = openWorkspace(state, header.time, inputs)
   for (const [i, decoded] of transactions.entries()) {

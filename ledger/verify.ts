@@ -15,6 +15,8 @@ import {
 } from '../election/index.ts'
 import type { Find } from './election-state.ts'
 import { verifyEvidence } from './evidence.ts'
+import { newPendingRoll, withChunk } from './pending-roll.ts'
+import { flatEntries } from './roll.ts'
 import { verifyAuthor } from './sign.ts'
 import { findElection, type State } from './state.ts'
 import { verifyTicketWork } from './ticket-batches.ts'
@@ -88,7 +90,8 @@ function inWords({ question, choice, proof }: Place): string {
   return words.length === 0 ? '' : ` (${words.join(', ')})`
 }
 
-function verifyChunk({ index, entries }: TransactionOf<'rollChunk'>): Checked {
+function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
+  const { index, entries } = chunk
   const refusals = pointRefusals(entries.map(({ credential }) => credential))
   for (const [i, { credential }] of entries.entries()) {
     const fault =
@@ -96,7 +99,9 @@ function verifyChunk({ index, entries }: TransactionOf<'rollChunk'>): Checked {
     if (fault !== undefined)
       return refuse('roll-invalid', `entry ${i} of chunk ${index}: ${toHex(credential)}: ${fault}`)
   }
-  return ok(undefined)
+  // If only a proposer found a false hash, the chunk would use up a turn in the pool of each validator.
+  const whole = chunk.count === 1 ? withChunk(newPendingRoll(chunk), index, flatEntries(entries)) : undefined
+  return whole?.ok === false ? whole : ok(undefined)
 }
 
 function verifyDecryption(find: Find, transaction: TransactionOf<'partialDecryption'>): Checked {

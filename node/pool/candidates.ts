@@ -2,7 +2,7 @@
  * Chooses the pool's transactions for the next block. The shares (`shares.ts`) divide the block's bytes equally, and
  * what one leaves goes to the others. A transaction counts against its share even if the ledger then rejects it.
  */
-import { blockRoom } from '../../ledger/index.ts'
+import { blockRoom, type State } from '../../ledger/index.ts'
 import type { PoolEntry } from './entry.ts'
 import type { PoolSpace } from './space.ts'
 
@@ -14,14 +14,17 @@ const NO_BYTES: Uint8Array = new Uint8Array(0)
  */
 export function candidatesOf(
   space: PoolSpace,
+  state: State,
   maxTransactions: number,
   maxBytes: number,
 ): readonly PoolEntry[] {
   const { shares } = space
-  const { withPoints, spares } = dividePoints(space)
+  const { withPoints, spares } = dividePoints(space, state)
   // Small transactions use up the block's number before its bytes.
   const leastCost = Math.floor(maxBytes / maxTransactions)
   const chosen: PoolEntry[] = []
+  // Other pools learn from a block's first transaction which share had the turn.
+  const [lead] = withPoints
   let left = maxBytes
   const inTurn = shares.inTurn({
     costOf: ({ bytes }) => Math.max(leastCost, bytes.length),
@@ -31,21 +34,25 @@ export function candidatesOf(
   for (const entry of inTurn) {
     if (chosen.length >= maxTransactions) break
     if (entry.bytes.length > left) continue
-    chosen.push(entry)
+    if (entry === lead) chosen.unshift(entry)
+    else chosen.push(entry)
     left -= entry.bytes.length
   }
   return chosen.concat(spares.slice(0, maxTransactions - chosen.length))
 }
 
 /** Gives the block's points to the shares, for one transaction at a time. Ballots need no points. */
-function dividePoints({ shares, waiting }: PoolSpace): {
+function dividePoints(
+  { shares, waiting }: PoolSpace,
+  state: State,
+): {
   readonly withPoints: ReadonlySet<PoolEntry>
   readonly spares: readonly PoolEntry[]
 } {
   const withPoints = new Set<PoolEntry>()
   const spares: PoolEntry[] = []
   if (waiting.count === waiting.ballots) return { withPoints, spares }
-  const [room, spareRoom] = [blockRoom(), blockRoom()]
+  const [room, spareRoom] = [blockRoom(state), blockRoom(state)]
   for (const entry of shares.inTurn({ ends: ({ transaction }) => transaction.kind === 'ballot' })) {
     if (room.takes(entry.transaction, NO_BYTES)) withPoints.add(entry)
     else if (spareRoom.takes(entry.transaction, entry.bytes)) spares.push(entry)

@@ -3,7 +3,7 @@
  * `pool.ts` decides which ones arrive, and has them verified.
  */
 import { assert } from '../../base/index.ts'
-import type { Decoded, Rejection } from '../../ledger/index.ts'
+import type { Decoded, Rejection, Transaction } from '../../ledger/index.ts'
 import { electionRecord } from '../../ledger/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
@@ -127,15 +127,13 @@ export class Holdings {
     for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(id)
   }
 
-  /** Returns the entry if it waited. */
-  #remove(id: string): PoolEntry | undefined {
+  #remove(id: string): void {
     const one = this.#held.get(id)
-    if (one?.link === undefined) return undefined
+    if (one?.link === undefined) return
     this.space.remove(one.link)
     one.link = undefined
     this.#early.delete(id)
     if (!one.isArriving) this.#held.delete(id)
-    return one.entry
   }
 
   /** Checks a voter's waiting ballots again, because a final one may have been the last of this minute. */
@@ -151,21 +149,28 @@ export class Holdings {
   /** Removes the transactions that the block made final or invalid, and defers ballots that it made early. */
   afterCommit(committed: Committed): void {
     const { transactions } = committed.block
-    this.space.shares.served(new Set(transactions.map(({ id }) => id)))
+    const { shares, slots } = this.space
     const voters: Slot[] = []
-    for (const { id, transaction } of transactions) {
-      const slot = this.#remove(id)?.slot
-      const voter = transaction.kind === 'ballot' ? (slot ?? slotOf(transaction, committed.state)) : undefined
+    // The turn went to the block's first transaction (`candidates.ts`), or to ballots, which are sorted by id.
+    const named = new Map<string, Transaction>()
+    for (const [i, { id, transaction }] of transactions.entries()) {
+      if (i > 0 && transaction.kind !== 'ballot') continue
+      const entry = this.#held.get(id)?.link?.value
+      const voter =
+        transaction.kind === 'ballot' ? (entry?.slot ?? slotOf(transaction, committed.state)) : undefined
       if (voter !== undefined) voters.push(voter)
+      const isRepeat = entry === undefined ? slots.wouldRepeat(voter) : entry.isRepeat
+      named.set(shares.shareOf(transaction, isRepeat), transaction)
     }
-    const { slots } = this.space
+    shares.served(new Set(transactions.map(({ id }) => id)), named)
+    for (const { id } of transactions) this.#remove(id)
     slots.noteBlock(voters, committed.state.head.time)
     for (const voter of voters) if (slots.of(voter).length > 0) this.#checkAgain(voter)
     const takesBallots = (uuid: string): boolean => {
       const phase = electionRecord(committed.state, uuid)?.phase
       return phase === 'open' || phase === 'frozen'
     }
-    for (const entry of this.#rechecks.due(this.space.shares.doubtful(takesBallots)))
+    for (const entry of this.#rechecks.due(shares.doubtful(takesBallots)))
       if (entry.transaction.kind === 'ballot' || this.admission(entry).code !== 'accepted')
         this.#remove(entry.id)
   }

@@ -148,7 +148,7 @@ export class Pool {
 
   /** Transactions for the next block; see {@link candidatesOf}. */
   candidates(maxTransactions: number, maxBytes: number): readonly Decoded[] {
-    return candidatesOf(this.#space, maxTransactions, maxBytes)
+    return candidatesOf(this.#space, this.#chain.state(), maxTransactions, maxBytes)
   }
 
   /** Removes transactions that the ledger rejected while building a block, except those that a later time or an earlier block may make valid. */

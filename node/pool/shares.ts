@@ -65,11 +65,14 @@ interface Group {
 }
 
 interface Share {
+  readonly name: string
   readonly group: Group
   count: number
   bytes: number
   /** Transactions that wait for a block, the oldest first. */
   readonly waiting: Line<PoolEntry>
+  /** The shares that have used a turn of the group while this one was first. */
+  readonly passedBy: Set<string>
 }
 
 export class PoolShares {
@@ -147,19 +150,33 @@ export class PoolShares {
   }
 
   /**
-   * Moves a share to the end of the order if its oldest transaction has had its turn, and a group if its first share
-   * has. Smaller transactions that only filled a block's rest must not push back a large one that did not fit. Call it
-   * before the transactions are removed. Deferred ballots do not count, or their share could stay first for good.
+   * Moves shares and groups that have had their turn to the end of the order. Call it before the transactions
+   * are removed. A share has had its turn if its oldest transaction is among `ids`, and a group if its first
+   * share has. Smaller transactions that only filled a block's rest must not push back a large one that did
+   * not fit. Deferred ballots do not count, or their share could stay first for good.
+   *
+   * A party can give each pool another oldest transaction, and another first share. So the shares in `named`
+   * have had their turn whatever this pool holds, and so have their groups. But each moves its group only
+   * once while the same share is first, or a cheating proposer could keep that share waiting for good.
    */
-  served(ids: ReadonlySet<string>): void {
+  served(ids: ReadonlySet<string>, named: ReadonlyMap<string, Transaction> = new Map()): void {
+    const moved = new Set<Group>()
+    for (const [name, transaction] of named) {
+      const group = this.#groups.get(this.groupOf(transaction))
+      const [first] = group?.shares ?? []
+      if (first === undefined || first.passedBy.has(name)) continue
+      first.passedBy.add(name)
+      moved.add(first.group)
+    }
     for (const group of [...this.#groups.values()]) {
-      const shares = [...group.shares]
-      const served = shares.filter((share) => {
+      for (const [place, share] of [...group.shares].entries()) {
         const oldest = this.#oldestOf(share)
-        return oldest === undefined || ids.has(oldest.id)
-      })
-      for (const share of served) if (group.shares.delete(share)) group.shares.add(share)
-      if (served[0] === shares[0] && this.#groups.delete(group.name)) this.#groups.set(group.name, group)
+        if (oldest !== undefined && !ids.has(oldest.id) && !named.has(share.name)) continue
+        if (place === 0) moved.add(group)
+        share.passedBy.clear()
+        if (group.shares.delete(share)) group.shares.add(share)
+      }
+      if (moved.has(group) && this.#groups.delete(group.name)) this.#groups.set(group.name, group)
     }
   }
 
@@ -192,7 +209,7 @@ export class PoolShares {
 
   #newShare(name: string, groupName: string): Share {
     const group = this.#groups.get(groupName) ?? { name: groupName, count: 0, bytes: 0, shares: new Set() }
-    const share: Share = { group, count: 0, bytes: 0, waiting: new Line() }
+    const share: Share = { name, group, count: 0, bytes: 0, waiting: new Line(), passedBy: new Set() }
     group.shares.add(share)
     this.#groups.set(groupName, group)
     this.#shares.set(name, share)

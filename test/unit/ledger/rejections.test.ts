@@ -223,7 +223,7 @@ describe('a roll chunk is refused', () => {
   it('when the whole roll has not the promised hash', () => {
     const { chain } = drafted()
     const chunk = chunkWith(chain, { entries: sorted().slice(0, 2) })
-    assertRefused(chain, chunk, 'roll-invalid', 'execution', /not the promised one/)
+    assertRefused(chain, chunk, 'roll-invalid', 'verify', /not the promised one/)
   })
   it('when its total weight is beyond the limit', () => {
     const heavy = aRoll(2, [MAX_TOTAL_WEIGHT, 1n])
@@ -233,7 +233,7 @@ describe('a roll chunk is refused', () => {
       chain,
       signed(chain.networkId, chunk!, 'registrar 1'),
       'roll-invalid',
-      'execution',
+      'verify',
       /total weight/,
     )
     const [fits] = splitRoll(uuid, keyOf('registrar 1'), aRoll(2, [MAX_TOTAL_WEIGHT - 1n, 1n]), true)

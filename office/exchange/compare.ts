@@ -5,8 +5,10 @@ import { exchangeIn, groupOf } from '../../election/any/index.ts'
 import { type ElectionRecord, exchangeFault } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
-import { EXCHANGE_VOTERS_MIN } from '../limits.ts'
+import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../limits.ts'
+import { localTime } from '../local-time.ts'
 import { count } from '../text.ts'
+import { heldExchanges } from '../voters/fixed-registers.ts'
 import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
 
 /** A roll that a registrar wants to check or sign. */
@@ -40,6 +42,26 @@ export async function requireExchanged(
   throw new OfficeError(
     'roll-differs',
     `${file} is not the roll that follows from the exchanges of election ${uuid}: ${added} of its voters did not come out of them, and ${missing} are missing. Write the right one with psephos roll exchange ${uuid} --out DIR`,
+  )
+}
+
+/** Asks before a registrar signs a roll without voters who had little time to exchange their tickets. */
+export async function confirmShortExchanges(client: Client, uuid: string, desk: Desk): Promise<void> {
+  const election = orFail(await client.election(uuid))
+  if (election.record.roll !== undefined) return
+  const lines = heldExchanges(orFail(await client.exchanges(election))).flatMap(({ draft, roll, voted }) => {
+    const missing = (roll?.voters ?? 0) - voted
+    if (missing <= 0 || draft.closesAt - draft.opensAt >= EXCHANGE_FAIR_MS) return []
+    return (
+      `exchange ${draft.uuid} was open only from ${localTime(draft.opensAt)} ` +
+      `to ${localTime(draft.closesAt)}, and lacks ${count(missing, 'voter')}`
+    )
+  })
+  const what = 'You are about to sign a roll without these voters. Sign only if they had enough time.'
+  if (lines.length === 0 || (await desk.confirms([...lines, what]))) return
+  throw new OfficeError(
+    'not-confirmed',
+    'nothing was signed. Tell the other registrars, and ask the administrator for a new draft',
   )
 }
 

@@ -16,7 +16,7 @@ import {
 } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, ofFile, orFail } from '../error.ts'
-import { requireExchanged, requireOwnTickets } from '../exchange/compare.ts'
+import { confirmShortExchanges, requireExchanged, requireOwnTickets } from '../exchange/compare.ts'
 import { warnOfUncomparedGroups } from '../exchange/groups.ts'
 import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
@@ -185,6 +185,7 @@ async function requireRight(
   if (!isExchanged) return false
   desk.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
   await warnOfUncomparedGroups(client, uuid, options.key, desk)
+  await confirmShortExchanges(client, uuid, desk)
   return true
 }
 

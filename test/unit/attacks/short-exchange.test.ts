@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict'
+import { withChainCommands } from '../../support/chain-commands.ts'
+import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../../support/exchanges.ts'
+import { recordOf } from '../../support/ledger-builders.ts'
+import { aNewestChain } from '../../support/newest-chain.ts'
+
+describe('an exchange that was open for seconds', () => {
+  it('makes registrars confirm that they sign without the voters who missed it', async () => {
+    const chain = aNewestChain()
+    const { election, exchanges } = draftExchanges(chain)
+    const voters = exchangingVoters(exchanges[0]!, 3)
+    openExchange(chain, exchanges[0]!, voters)
+    holdExchange(chain, exchanges[0]!, voters.slice(1))
+    await withChainCommands(chain, async ({ run, runAt, path, key }) => {
+      await run('roll', 'exchange', election.uuid, '--out', path('roll'))
+      const words = [
+        'roll',
+        'publish',
+        election.uuid,
+        path('roll/roll.json'),
+        '--key',
+        await key('registrar 1'),
+      ]
+      // The first question is about the trustees.
+      const answers = ['yes', 'no']
+      const { stderr } = await runAt({ ask: async () => answers.shift()! }, ...words)
+      assert.match(stderr, /was open only from .* lacks 1 voter.*nothing was signed/s)
+      assert.deepEqual(recordOf(chain, election.uuid).rolls, [])
+      await run(...words)
+      assert.equal(recordOf(chain, election.uuid).rolls[0]?.signers.length, 1)
+    })
+  })
+})

@@ -88,12 +88,12 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     network,
     light: lightClientOf(session),
     elections: async () => {
-      const { elections, administrators } = await listElections(reader())
-      const exchanges = await checkedExchangesAmong(elections, administrators, async (uuid) => {
+      const list = await listElections(reader())
+      const exchanges = await checkedExchangesAmong(list, async (uuid) => {
         const read = await readElection(reader(), uuid).catch(() => undefined)
         return read?.record.draft.questions
       })
-      return elections.map(({ uuid, name, phase }) => {
+      return list.elections.map(({ uuid, name, phase }) => {
         const exchangeFor = exchanges.get(uuid)
         return { uuid, name, phase, ...pollOf(uuid), ...(exchangeFor !== undefined && { exchangeFor }) }
       })

@@ -1,5 +1,6 @@
 /** The rules for a new draft that depend on the state. `draft.ts` has the rules that do not. */
-import { ok, refuse, remembered, toHex } from '../base/index.ts'
+import { equalBytes, ok, refuse, remembered, toHex } from '../base/index.ts'
+import { exchangeIn, exchangeUuidsWhile } from '../election/any/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../election/index.ts'
 import { genesisAt } from './amendments.ts'
 import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
@@ -17,6 +18,7 @@ import type { ElectionDraft, Genesis, Party } from './types.ts'
 const depthOf = remembered(checkExtraDepth)
 const formOf = remembered(checkDraftForm)
 const olderFormOf = remembered(checkDraft)
+const exchangeOf = remembered(exchangeIn)
 
 /** Checks a draft for a block at `time`. With `hasLimits`, the limits of protocol version 4 apply. */
 export function checkNewDraft(
@@ -45,7 +47,10 @@ export function checkNewDraft(
     return refuse('draft-invalid', 'the network has as many elections as it can hold')
   if (!hasLimits) return ok(undefined)
   const fault =
-    faultOfClosing(draft) ?? faultOfNames(draft, genesis) ?? faultOfPlaces(state, administrator, draft, time)
+    faultOfClosing(draft) ??
+    faultOfNames(draft, genesis) ??
+    faultOfPlaces(state, administrator, draft, time) ??
+    faultOfExchanges(draft, administrator, find)
   return fault === undefined ? ok(undefined) : refuse('draft-invalid', fault)
 }
 
@@ -55,6 +60,20 @@ function isTyped(question: AnyQuestion): boolean {
 
 function faultOfClosing({ closesAt }: ElectionDraft): string | undefined {
   return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
+}
+
+/**
+ * Refuses a draft that would make lists take another election for its exchange, and so hide it. This looks at
+ * the same elections as `exchangesAmong`. Those of other administrators cannot keep a draft out.
+ */
+function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find: Find): string | undefined {
+  for (const uuid of exchangeUuidsWhile(draft.uuid, (one) => find(one) !== undefined)) {
+    const { record } = find(uuid)!
+    if (!equalBytes(record.administrator, administrator)) continue
+    if (exchangeOf(record.draft.questions)?.election !== draft.uuid)
+      return `election ${uuid} has the uuid of an exchange for this one, but is none; choose another uuid`
+  }
+  return undefined
 }
 
 /** Groups the network's validators and trustees by their comparable names. */

@@ -27,7 +27,7 @@ export async function runList(options: NetworkOptions, context: Context): Promis
     context,
     async ({ client }) => {
       const list = orFail(await client.elections())
-      const exchanges = await checkedExchangesAmong(list.elections, list.administrators, async (uuid) => {
+      const exchanges = await checkedExchangesAmong(list, async (uuid) => {
         const read = await client.election(uuid)
         return read.ok ? read.value.record.draft.questions : undefined
       })

@@ -1,6 +1,12 @@
 /** Lists the elections of a network, and waits for an election. */
 import { toHex } from '../../base/index.ts'
-import type { Ceremony, ElectionRecord, ElectionSummary } from '../../ledger/index.ts'
+import {
+  type Ceremony,
+  type ElectionRecord,
+  type ElectionSummary,
+  RELEASE,
+  rulesOf,
+} from '../../ledger/index.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { POLL_INTERVAL_MAX_MS, POLL_INTERVAL_MS } from '../limits.ts'
@@ -20,6 +26,8 @@ export interface ElectionList extends ReadAt {
    * complete.
    */
   readonly omitted: number
+  /** Whether the network has protocol version 4 or a later one. */
+  readonly hasSafeguards: boolean
 }
 
 /** Lists the elections of the network, from a place in the list on. Height and time are those of the last piece. */
@@ -31,6 +39,7 @@ export async function listElections(reader: Reader, from = 0): Promise<ElectionL
     administrators: entries.map(({ administrator }) => toHex(administrator)),
     total,
     omitted: total - from - entries.length,
+    hasSafeguards: rulesOf(RELEASE, head.header.version ?? 1)?.hasSafeguards === true,
     height: head.header.height,
     time: head.header.time,
   }

@@ -45,9 +45,10 @@ ${shown.map(([title, rows]) => html`<h2>${title}</h2><ul class="rows tasks">${ro
 
 /** Leaves out exchanges, because they are among the tasks of their elections. */
 async function withoutExchanges(town: Town, all: readonly Listed[]): Promise<readonly ElectionSummary[]> {
+  const administrators = all.map(({ administrator }) => administrator)
+  const hasSafeguards = all.every((one) => one.hasSafeguards)
   const exchanges = await checkedExchangesAmong(
-    all,
-    all.map(({ administrator }) => administrator),
+    { elections: all, administrators, hasSafeguards },
     async (uuid) => (await town.election(uuid)).value?.record.draft.questions,
   )
   return all.filter(({ uuid }) => !exchanges.has(uuid))

@@ -28,7 +28,7 @@ export interface Reading<T> {
 }
 
 /** An election of the list, with the key of its administrator in hexadecimal. */
-export type Listed = ElectionSummary & { readonly administrator: string }
+export type Listed = ElectionSummary & { readonly administrator: string; readonly hasSafeguards: boolean }
 
 type Question<T> = (client: Client) => Promise<Result<T, Refusal>>
 type Entry = Reading<unknown> & {
@@ -64,8 +64,9 @@ export class Town {
     return this.#read('elections', async (client) => {
       const all = await client.elections()
       if (!all.ok) return all
-      const { elections, administrators } = all.value
-      return { ok: true, value: elections.map((one, i) => ({ ...one, administrator: administrators[i]! })) }
+      const { elections, administrators, hasSafeguards } = all.value
+      const value = elections.map((one, i) => ({ ...one, administrator: administrators[i]!, hasSafeguards }))
+      return { ok: true, value }
     })
   }
 

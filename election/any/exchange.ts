@@ -41,6 +41,9 @@ export function isReserveOf(
 /** Exchanges for one weight: 64 of them are enough for a million voters. */
 export const MAX_EXCHANGE_GROUPS = 128
 
+/** Maximum exchanges of one election, as in `ledger/limits.ts`. */
+const MAX_EXCHANGES = 256
+
 const TYPE = 'CredentialExchange'
 const TEXT = 'Your public credential for the election'
 const ANSWER = 'credential'
@@ -82,41 +85,57 @@ export function exchangeUuid(election: string, number: number): string {
   return base58Digits(bigEndian(sha256(`psephos/exchange/1|${election}|${number}`)), UUID_LENGTH)
 }
 
+/** Yields the uuids of an election's exchanges in order, up to the first that is not taken. */
+export function* exchangeUuidsWhile(election: string, isTaken: (uuid: string) => boolean): Generator<string> {
+  for (let number = 0; number < MAX_EXCHANGES; number++) {
+    const uuid = exchangeUuid(election, number)
+    if (!isTaken(uuid)) return
+    yield uuid
+  }
+}
+
 /**
- * Finds what seem to be the exchanges in a list of elections, each with the uuid of its election. Any
- * administrator can use their uuids, so pass each election's administrator too. This is enough to arrange a
- * list. Only the records show which exchanges count.
+ * Finds the exchanges in a list of elections, each with the uuid of its election. The list must be in the
+ * order of the drafts. An exchange comes before its election, and has the same administrator. From protocol
+ * version 4 on, the ledger ensures that each such draft has the question of an exchange for that election.
+ * Only the records show which exchanges count.
  */
 export function exchangesAmong(
   uuids: readonly string[],
   administrators: readonly string[] = [],
 ): ReadonlyMap<string, string> {
-  const all = new Map(uuids.map((uuid, i) => [uuid, administrators[i]]))
+  const earlier = new Map<string, string | undefined>()
   const found = new Map<string, string>()
-  for (const election of uuids)
-    for (let number = 0; ; number++) {
-      const uuid = exchangeUuid(election, number)
-      if (!all.has(uuid)) break
-      if (all.get(uuid) === all.get(election)) found.set(uuid, election)
-    }
+  for (const [i, election] of uuids.entries()) {
+    for (const uuid of exchangeUuidsWhile(election, (one) => earlier.has(one)))
+      if (earlier.get(uuid) === administrators[i]) found.set(uuid, election)
+    earlier.set(election, administrators[i])
+  }
   return found
+}
+
+interface ListOfElections {
+  readonly elections: readonly { readonly uuid: string; readonly phase: string }[]
+  readonly administrators: readonly string[]
+  readonly hasSafeguards: boolean
 }
 
 /** So many records are read at a time. */
 const READS_AT_ONCE = 4
 
 /**
- * Like {@link exchangesAmong}, but the questions decide about those that are frozen or open. Otherwise an
- * administrator could hide a vote from the lists by a second draft. `questionsOf` gives undefined if it cannot
- * read them. Then the uuids decide about that one and the rest, so that a silent network delays a list only once.
+ * Like {@link exchangesAmong}. Before protocol version 4, an administrator could hide a vote from the lists
+ * by a second draft, so there the questions decide about those that are frozen or open. `questionsOf` gives
+ * undefined if it cannot read them. Then the uuids decide about the rest, so that a silent network delays a
+ * list only once.
  */
 export async function checkedExchangesAmong(
-  elections: readonly { readonly uuid: string; readonly phase: string }[],
-  administrators: readonly string[],
+  { elections, administrators, hasSafeguards }: ListOfElections,
   questionsOf: (uuid: string) => Promise<readonly AnyQuestion[] | undefined>,
 ): Promise<ReadonlyMap<string, string>> {
   const uuids = elections.map(({ uuid }) => uuid)
   const found = new Map(exchangesAmong(uuids, administrators))
+  if (hasSafeguards) return found
   const due = elections.filter(({ uuid, phase }) => found.has(uuid) && ['frozen', 'open'].includes(phase))
   while (due.length > 0) {
     const some = due.splice(0, READS_AT_ONCE)

@@ -29,6 +29,7 @@ export {
   exchangeQuestion,
   exchangesAmong,
   exchangeUuid,
+  exchangeUuidsWhile,
   groupOf,
   isReserveOf,
   MAX_EXCHANGE_GROUPS,

@@ -22,7 +22,7 @@ export interface Observed {
 export async function observe({ client }: Network, id: string, words: () => Words): Promise<Observed> {
   if (id === '') {
     const listed = await answered(client.elections())
-    const exchanges = await checkedExchangesAmong(listed.elections, listed.administrators, async (uuid) => {
+    const exchanges = await checkedExchangesAmong(listed, async (uuid) => {
       const read = await client.election(uuid)
       return read.ok ? read.value.record.draft.questions : undefined
     })

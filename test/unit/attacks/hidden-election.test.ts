@@ -1,24 +1,70 @@
 import assert from 'node:assert/strict'
 import { openVoter } from '../../../client/voter.ts'
-import { checkedExchangesAmong, exchangeQuestion, exchangeUuid } from '../../../election/any/index.ts'
-import { genesisFile } from '../../../ledger/index.ts'
+import {
+  checkedExchangesAmong,
+  exchangeQuestion,
+  exchangesAmong,
+  exchangeUuid,
+} from '../../../election/any/index.ts'
+import { checkTransaction, genesisFile } from '../../../ledger/index.ts'
+import { MAX_EXCHANGES } from '../../../ledger/limits.ts'
 import { aPeer, viewOf } from '../../support/certified-peers.ts'
 import { withChainCommands } from '../../support/chain-commands.ts'
-import { aDraft, anOpenElection, extend, keyOf, signed } from '../../support/ledger-builders.ts'
+import {
+  aDraft,
+  anOpenElection,
+  extend,
+  keyOf,
+  signed,
+  type TestChain,
+} from '../../support/ledger-builders.ts'
 import { createMemoryHub } from '../../support/memory-hub.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+import { aChainOfVersion3, aNewestChain } from '../../support/newest-chain.ts'
 
 const LATER = 'ZZZZZZZZZZZZZZ'
 const HIDDEN = exchangeUuid(LATER, 0)
 
-describe('an open election under the id of an exchange', () => {
-  it('stays in the lists when its administrator drafts the election of that exchange', async () => {
+function drafting({ networkId, state: { head } }: TestChain, uuid: string, name = 'administrator 1') {
+  const draft = aDraft({ uuid, opensAt: head.time + 2e8, closesAt: head.time + 3e8 })
+  return signed(networkId, { kind: 'draft', administrator: keyOf(name), draft }, name)
+}
+
+const isTaken = (chain: TestChain, uuid: string): boolean =>
+  checkTransaction(chain.state, drafting(chain, uuid), chain.state.head.time).ok
+
+describe('an election under the id of an exchange', () => {
+  it('keeps out the draft of its administrator that would hide it', () => {
+    for (const chain of [aChainOfVersion3(), aNewestChain()]) {
+      extend(chain, [drafting(chain, HIDDEN)])
+      assert.equal(isTaken(chain, LATER), false)
+    }
     const chain = aNewestChain()
+    extend(chain, [drafting(chain, HIDDEN)])
+    assert.throws(() => extend(chain, [drafting(chain, LATER)]), /uuid of an exchange/)
+  })
+
+  it('keeps out no draft of another administrator, but is found behind one', () => {
+    const chain = aNewestChain({ administrators: 2 })
+    extend(chain, [drafting(chain, HIDDEN, 'administrator 2')])
+    assert.equal(isTaken(chain, LATER), true)
+    extend(chain, [drafting(chain, exchangeUuid(LATER, 1))])
+    assert.equal(isTaken(chain, LATER), false)
+  })
+
+  it('stays in the lists if it comes later, if a gap before it is filled later, or from number 256 on', () => {
+    assert.equal(exchangesAmong([LATER, HIDDEN]).size, 0)
+    assert.equal(exchangesAmong([exchangeUuid(LATER, 1), LATER, HIDDEN]).size, 0)
+    const uuids = Array.from({ length: MAX_EXCHANGES + 1 }, (_, number) => exchangeUuid(LATER, number))
+    assert.equal(exchangesAmong([...uuids, LATER]).size, MAX_EXCHANGES)
+  })
+})
+
+describe('an open election under the id of an exchange, before protocol version 4', () => {
+  it('stays in the lists when its administrator drafts the election of that exchange', async () => {
+    const chain = aChainOfVersion3()
     const { time } = chain.state.head
     anOpenElection(chain, { draft: aDraft({ uuid: HIDDEN, opensAt: time + 100_000, closesAt: time + 9e7 }) })
-    const draft = aDraft({ uuid: LATER, opensAt: time + 2e8, closesAt: time + 3e8 })
-    const body = { kind: 'draft', administrator: keyOf('administrator 1'), draft } as const
-    extend(chain, [signed(chain.networkId, body, 'administrator 1')])
+    extend(chain, [drafting(chain, LATER)])
     const hub = createMemoryHub()
     const peers = await Promise.all([1, 2].map((i) => aPeer(hub, `peer-${i}`, () => viewOf(chain))))
     const voter = await openVoter(
@@ -47,11 +93,12 @@ describe('an open election under the id of an exchange', () => {
       { uuid: HIDDEN, phase: 'open' },
       { uuid: LATER, phase: 'draft' },
     ]
+    const list = { elections, administrators: [], hasSafeguards: false }
     const naming = (election: string) => [
       exchangeQuestion({ election, weight: 1n, group: 0, groups: 1, isReserve: false }),
     ]
     const found = [naming(LATER), undefined, naming('YYYYYYYYYYYYYY')].map(async (questions) =>
-      (await checkedExchangesAmong(elections, [], async () => questions)).get(HIDDEN),
+      (await checkedExchangesAmong(list, async () => questions)).get(HIDDEN),
     )
     assert.deepEqual(await Promise.all(found), [LATER, LATER, undefined])
   })

@@ -1,6 +1,7 @@
 /**
  * Hands in the ballots of exchanges: each desk has those of all voters, so nobody has to come again. It tries again until every ballot is on the certified board or the
  * exchange closes, also after a restart. Desks of several registrars do the same, and the network takes each ballot once.
+ * It also hands in those that its registrar has taken from other desks' evidence (`lone-ballots.ts`).
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -12,6 +13,7 @@ import { orFail } from '../office/error.ts'
 import { readInput, replaceFile } from '../office/files.ts'
 import type { Book } from './book.ts'
 import { BALLOTS_AT_ONCE, CAST_PAUSE_MS, FACTS_BYTES_MAX } from './limits.ts'
+import { readLoneBallots } from './lone-ballots.ts'
 
 /** How far the ballots of an exchange are. */
 export interface CastState {
@@ -52,6 +54,7 @@ export class Caster {
   readonly #done: Promise<void>
   readonly #states: Record<string, CastState> = {}
   readonly #progress = new Map<string, Progress>()
+  #lone: readonly HandedTicket[] = []
   #isDown = false
 
   constructor(options: CasterOptions, book: Book, logger: Logger) {
@@ -73,7 +76,15 @@ export class Caster {
 
   async #run(): Promise<void> {
     const { signal } = this.#stop
-    const { exchanges, withNetwork, pauseMs = CAST_PAUSE_MS } = this.#options
+    const { exchanges, withNetwork, directory, pauseMs = CAST_PAUSE_MS } = this.#options
+    this.#lone = await readLoneBallots(directory).catch((error: unknown) => {
+      this.#logger.error('ballots.json cannot be read; copy it again, and restart the desk', {
+        code: (error as { readonly code?: unknown }).code,
+      })
+      return []
+    })
+    if (this.#lone.length > 0)
+      this.#logger.info('the desk has read ballots.json', { ballots: this.#lone.length })
     while (!signal.aborted && exchanges.some((uuid) => this.#states[uuid]?.isOver !== true)) {
       try {
         await withNetwork(async (client) => {
@@ -102,7 +113,7 @@ export class Caster {
     let waiting: HandedTicket[] = []
     // An abandoned exchange has no board.
     if (phase !== 'abandoned')
-      for await (const ticket of ballotsIn(this.#book, uuid)) {
+      for await (const ticket of ballotsIn(this.#book, this.#lone, uuid)) {
         ballots++
         if (onBoard.has(ticket.credential) || notOnRoll.has(ticket.credential)) continue
         waiting.push(ticket)
@@ -156,14 +167,21 @@ export class Caster {
 }
 
 /** Yields each ticket of an exchange once, although two people can have handed it in. */
-async function* ballotsIn(book: Book, uuid: string): AsyncGenerator<HandedTicket> {
+async function* ballotsIn(
+  book: Book,
+  lone: readonly HandedTicket[],
+  uuid: string,
+): AsyncGenerator<HandedTicket> {
   const seen = new Set<string>()
-  for await (const [, { entry }] of book.entries())
-    for (const ticket of entry.tickets) {
+  function* newIn(tickets: readonly HandedTicket[]): Generator<HandedTicket> {
+    for (const ticket of tickets) {
       if (ticket.election !== uuid || ticket.ballot === undefined || seen.has(ticket.credential)) continue
       seen.add(ticket.credential)
       yield ticket
     }
+  }
+  for await (const [, { entry }] of book.entries()) yield* newIn(entry.tickets)
+  yield* newIn(lone)
 }
 
 const fileIn = (directory: string): string => join(directory, 'exchanges.json')

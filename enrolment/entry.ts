@@ -38,7 +38,8 @@ const PROOF_BYTES = 64
 const BALLOT_LENGTH_MAX = 8_192
 
 const HEX = z.string().regex(/^[0-9a-f]+$/)
-const TICKET = z.object({
+/** The form of a ticket in JSON. */
+export const TICKET: z.ZodType<HandedTicket> = z.object({
   election: z.string().max(64),
   credential: HEX.length(2 * CREDENTIAL_BYTES),
   proof: HEX.length(2 * PROOF_BYTES).exactOptional(),

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { listText, toHex } from '../base/index.ts'
 import { type Exchange, isReserveOf } from '../election/any/index.ts'
 import { isUuid, type RollEntry } from '../election/index.ts'
+import { MAX_MIXED } from '../ledger/index.ts'
 import { exists } from '../node/home/home.ts'
 import { OfficeError, usageError } from '../office/error.ts'
 import { registerIn } from '../office/mail/recipients.ts'
@@ -15,7 +16,6 @@ import { readRegister } from '../office/voters/register.ts'
 import { readRoll } from '../office/voters/roll.ts'
 import type { Enrollee } from './merge.ts'
 import type { Listed, People } from './people.ts'
-import { exchangesOf, type Terms } from './terms.ts'
 
 /** The letters for one roll. */
 export interface LetterRoll {
@@ -85,6 +85,7 @@ export async function readLetters(
       reserveRegisters.push({ reserve, file, holders, owners: await holdersIn(reserve, file) })
   }
   requireNamedReserves(letters, exchanges)
+  if (exchanges.size > 0) requireRoom(letters, rolls)
   requireNewKeys(letters, rolls)
   return reserveRegisters.reduce(withOwners, letters)
 }
@@ -149,19 +150,19 @@ function requireNewKeys(
     }
 }
 
-/** Counts the letters for each exchange, by its id (UUID). */
-export async function countLetters(
-  options: readonly string[],
-  terms: Terms,
-  people: People,
-): Promise<ReadonlyMap<string, number>> {
-  const exchanges = exchangesOf(terms)
-  const counts = new Map<string, number>()
-  if (exchanges.size === 0 || options.length === 0) return counts
-  const empty = new Map([...exchanges.keys()].map((uuid) => [uuid, []]))
-  for (const one of await readLetters(options, empty, people, exchanges))
-    counts.set(one.election, (counts.get(one.election) ?? 0) + one.people.length + one.unnamed.length)
-  return counts
+/** Refuses letters for which a group has no room, because the ledger would refuse its whole roll. */
+function requireRoom(letters: readonly LetterRoll[], rolls: ReadonlyMap<string, readonly Enrollee[]>): void {
+  for (const [uuid, { length: enrolled }] of rolls) {
+    const count = letters
+      .filter(({ election }) => election === uuid)
+      .reduce((sum, { people, unnamed }) => sum + people.length + unnamed.length, 0)
+    if (enrolled + count > MAX_MIXED)
+      throw new OfficeError(
+        'letters-invalid',
+        `exchange ${uuid} has room for ${MAX_MIXED - enrolled} letters, but there are ${count}; ` +
+          `make the letters again with --skip ${uuid}`,
+      )
+  }
 }
 
 function holderProblem(

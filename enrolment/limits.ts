@@ -64,6 +64,8 @@ export const MAIL_LATER_MS: number = 10 * 60_000
 export const MAIL_TRIES_MAX = 12
 /** What a desk knows of its election: 256 exchanges of a kilobyte, and the registrars. */
 export const FACTS_BYTES_MAX: number = 4 << 20
+/** Maximum size of the ballots that a desk takes from other desks' evidence: those of about 100,000 voters. */
+export const LONE_BALLOTS_BYTES_MAX: number = 400 << 20
 /** Milliseconds between two looks at whether the trustees have made their keys. */
 export const FACTS_PAUSE_MS = 5_000
 /** Groups of people whom no log-in finds that a trial names. */

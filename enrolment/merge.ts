@@ -5,6 +5,7 @@
  * files and the list of voters.
  */
 import { fromHex } from '../base/index.ts'
+import type { HandedTicket } from '../client/index.ts'
 import { OfficeError } from '../office/error.ts'
 import type { VoterList } from '../office/index.ts'
 import { agreeingFiles, commonKeys, otherTerms, termsDiffer } from './agreement.ts'
@@ -13,6 +14,7 @@ import { EntryCheck } from './entry.ts'
 import { type EvidenceHead, readEntries, readHead } from './evidence.ts'
 import { Judge } from './judge.ts'
 import { DESK_NOTES_MAX, LONE_FILE_TRIES_MAX } from './limits.ts'
+import { ballotsOf } from './lone-ballots.ts'
 import { quoted, withAgreedNames } from './names.ts'
 import { capGroups } from './overfull.ts'
 import { type Listed, missingColumn, People } from './people.ts'
@@ -42,6 +44,7 @@ export interface MergeFault {
     | 'ticket-shared'
     | 'other-group'
     | 'group-full'
+    | 'ballots-needed'
   /** The registrar of the desk, if it concerns one. */
   readonly desk?: string
   readonly detail: string
@@ -71,8 +74,6 @@ export interface MergeSteps {
   readonly registrars?: readonly string[] | undefined
   /** Names the registrar with this key, if the caller has read the names from the network. */
   readonly registrarName?: ((key: string) => string) | undefined
-  /** Counts the letters for each exchange, by its id (UUID). They need room on its roll, too. */
-  readonly countLetters?: (terms: Terms, people: People) => Promise<ReadonlyMap<string, number>>
 }
 
 /** The merged files, and what other choices of files give. */
@@ -80,6 +81,10 @@ export interface MergedChoices {
   readonly merged: Merged
   /** See {@link countsOf}. */
   counts(): Iterable<Count>
+  /** The people on the roll of an exchange whose entries at most half of the desks hold. */
+  readonly lone: readonly Listed[]
+  /** Reads the ballots of these people. */
+  loneBallots(): Promise<readonly HandedTicket[]>
 }
 
 const FILES_DIFFER = 'it has signed files with different entries after the end, so none of its files counts'
@@ -98,7 +103,7 @@ export async function mergeChoices(
   paths: readonly string[],
   otherPaths: readonly string[],
   voters: VoterList,
-  { onEntry, countLetters, ...known }: MergeSteps,
+  { onEntry, ...known }: MergeSteps,
 ): Promise<MergedChoices> {
   const { files, given, faults: differing } = await countingFiles(paths, known)
   const heads = files.map(({ head }) => head)
@@ -146,8 +151,8 @@ export async function mergeChoices(
   }
   const { valid } = judge
   const { standing, faults: conflicts } = standingEntries(heldIn(valid, [...files.keys()]), files.length)
-  const letters = (await countLetters?.(terms, people)) ?? new Map()
-  const { kept, dropped } = capGroups(standing, terms, letters)
+  const { kept, dropped } = capGroups(standing, terms)
+  const lone = terms.exchanges.length === 0 ? [] : kept.filter((one) => 2 * one.files.size <= files.length)
   faults.push(...conflicts, ...withoutRoom(dropped))
   for (const [file, { registrar }] of heads.entries()) faults.push(...missingIn(file, registrar, kept))
   const merged = {
@@ -160,7 +165,17 @@ export async function mergeChoices(
     enrolled: kept.length,
     faults,
   }
-  return { merged, counts: () => countsOf(valid, sources, (all) => capGroups(all, terms, letters).kept) }
+  return {
+    merged,
+    counts: () => countsOf(valid, sources, (all) => capGroups(all, terms).kept),
+    lone: lone.map(({ person }) => person),
+    loneBallots: () =>
+      ballotsOf(
+        lone,
+        files.map(({ path }) => path),
+        judge,
+      ),
+  }
 }
 
 function sourceOf(head: EvidenceHead, isCounting: boolean): Source {

@@ -14,15 +14,10 @@ export interface Capped {
 }
 
 /**
- * Drops entries until each group fits. `letters` has the numbers of letters by the ids (UUID) of the exchanges. An
- * entry is dropped from an exchange and its reserve together, so that the person can get a letter. More letters never
- * bring an entry back.
+ * Drops entries until each group fits. An entry is dropped from an exchange and its reserve together, so that the person
+ * can get a letter. Letters get only the room that is left, because their maker holds their codes.
  */
-export function capGroups(
-  entries: readonly Found[],
-  terms: Pick<Terms, 'exchanges'>,
-  letters: ReadonlyMap<string, number>,
-): Capped {
+export function capGroups(entries: readonly Found[], terms: Pick<Terms, 'exchanges'>): Capped {
   const groups = new Map<string, string[]>()
   for (const [uuid, { weight, group }] of exchangesOf(terms)) {
     const name = `${weight}/${group}`
@@ -31,8 +26,7 @@ export function capGroups(
   const dropped = new Set<Found>()
   for (const uuids of groups.values()) {
     const own = entries.filter(({ tickets }) => tickets.some(({ election }) => uuids.includes(election)))
-    const room = Math.max(0, MAX_MIXED - Math.max(...uuids.map((uuid) => letters.get(uuid) ?? 0)))
-    if (own.length > room) for (const entry of byTurns(own).slice(room)) dropped.add(entry)
+    if (own.length > MAX_MIXED) for (const entry of byTurns(own).slice(MAX_MIXED)) dropped.add(entry)
   }
   return {
     kept: entries.filter((entry) => !dropped.has(entry)),

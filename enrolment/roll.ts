@@ -14,8 +14,9 @@ import { votersIn } from '../office/voters/voters-in.ts'
 import type { WeightReport } from '../office/voters/weight-report.ts'
 import { withAcceptedRolls } from './accepted.ts'
 import { completenessWarnings } from './completeness.ts'
-import { countLetters, readLetters } from './letters.ts'
-import { type Enrollee, type Merged, type MergeFault, mergeChoices } from './merge.ts'
+import { readLetters } from './letters.ts'
+import { writeLoneBallots } from './lone-ballots.ts'
+import { type Enrollee, type Merged, type MergedChoices, type MergeFault, mergeChoices } from './merge.ts'
 import type { Listed, People } from './people.ts'
 import { exchangesOf } from './terms.ts'
 
@@ -61,6 +62,8 @@ export interface MadeRolls {
   readonly empty: readonly string[]
   /** The list of people who are on no roll; undefined if all are on one. */
   readonly missing?: string
+  /** The file with ballots for the registrar's desk; undefined if most desks have each ballot. */
+  readonly ballots?: string
   readonly faults: readonly MergeFault[]
   /** How the weights can reveal votes, if there is no exchange. */
   readonly weights?: WeightReport
@@ -78,7 +81,6 @@ export async function makeRolls(
   const choices = await mergeChoices(files, options.otherFiles ?? [], list, {
     registrars: options.registrars,
     registrarName: options.registrarName,
-    countLetters: (terms, people) => countLetters(options.letters ?? [], terms, people),
     onEntry: (done) => tell(() => `entries: ${done} verified`),
   })
   const exchanges = exchangesOf(choices.merged.terms)
@@ -131,7 +133,8 @@ export async function makeRolls(
   const missing = join(out, `missing.${format}`)
   if (absent.length > 0) await writeMissing(missing, absent, people, list.isWeighted)
   return {
-    ...{ election: terms.election, electionName, isExchange, desks, enrolled, faults },
+    ...{ election: terms.election, electionName, isExchange, desks, enrolled },
+    ...(await withLoneBallots(choices, out, faults)),
     ...{ eligible: people.all.length, rolls: written },
     empty: all.filter((one) => !rolls.includes(one)).map(({ election }) => election),
     byLetter: letters.reduce((sum, one) => sum + one.people.length, 0),
@@ -142,6 +145,22 @@ export async function makeRolls(
         desk,
       ),
     }),
+  }
+}
+
+/** Writes the ballots that most desks lack, if there are any, and adds a note on them to the faults. */
+async function withLoneBallots(
+  { lone, loneBallots }: MergedChoices,
+  out: string,
+  faults: readonly MergeFault[],
+): Promise<Pick<MadeRolls, 'ballots' | 'faults'>> {
+  if (lone.length === 0) return { faults }
+  const detail =
+    'too few desks have their ballots for the exchange, so they may get no credential. Before you sign, copy ' +
+    'ballots.json, which psephos enrolment roll writes, into the data directory of your desk, and restart the desk'
+  return {
+    ballots: await writeLoneBallots(out, await loneBallots()),
+    faults: [...faults, { code: 'ballots-needed', detail, people: lone.map(({ name }) => name) }],
   }
 }
 

@@ -57,6 +57,7 @@ function defineTickets(credentials: Command): void {
     .requiredOption('--voters <file>', 'the list of voters: .xlsx, .ods, CSV or other text with columns')
     .listOfPeople()
     .requiredOption('--out <dir>', 'the directory, which gets another one for each exchange')
+    .option('--skip <uuid...>', 'exchanges that are full, and get no letters')
     .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
     .addOption(votersPage(LINKS))
     .option('--yes', 'do it without asking whether the list was understood')

@@ -12,7 +12,7 @@ import { exchangeQuestion, isReserveOf } from '../../election/any/index.ts'
 import { isUuid, type RollEntry } from '../../election/index.ts'
 import { systemRandom } from '../../node/random.ts'
 import { type Desk, slowProgress } from '../desk.ts'
-import { interrupted, OfficeError } from '../error.ts'
+import { interrupted, OfficeError, usageError } from '../error.ts'
 import { weightsWithoutExchange } from '../exchange/weights.ts'
 import { readText, writeNewFile } from '../files.ts'
 import { DRAFT_BYTES_MAX } from '../limits.ts'
@@ -28,7 +28,10 @@ import {
 import { issueOnThreads, type NewCredentials, pointsFor } from './issue.ts'
 import { votersIn } from './voters-in.ts'
 
-export type TicketsOptions = Omit<CredentialsOptions, 'election' | 'reserve' | 'listOnly'>
+export type TicketsOptions = Omit<CredentialsOptions, 'election' | 'reserve' | 'listOnly'> & {
+  /** The ids (UUID) of full exchanges. Their groups get no letters. */
+  readonly skip?: readonly string[]
+}
 
 const LISTED = z.object({
   uuid: z.string().refine(isUuid),
@@ -72,12 +75,10 @@ export async function generateTickets(
     )
   requireAllGroups(exchanges.filter(({ isReserve }) => !isReserve))
   const made: ExchangeLetters[] = []
-  const groups = table.voters.map(() => bigEndian(systemRandom(8)))
-  for (const exchange of exchanges.filter(({ isReserve }) => !isReserve)) {
-    const voters = table.voters.filter(
-      ({ weight }, i) =>
-        weight === exchange.weight && Number(groups[i]! % BigInt(exchange.groups)) === exchange.group,
-    )
+  const open = withRoom(exchanges, options.skip ?? [])
+  const dealt = table.voters.map(({ weight }) => dealtTo(open, weight))
+  for (const exchange of open) {
+    const voters = table.voters.filter((_, i) => dealt[i] === exchange)
     if (voters.length === 0) continue
     const reserve = exchanges.find((one) => isReserveOf({ ...one, election }, exchange))
     const issued = await issueTickets(exchange, reserve?.uuid, voters.length, desk)
@@ -105,6 +106,26 @@ export async function generateTickets(
     })
   }
   return { election, exchanges: made }
+}
+
+/** Returns the first exchanges of the groups that `skip` does not name, by that exchange or by its reserve. */
+function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readonly Listed[] {
+  const full = skip.map((uuid) => {
+    const exchange = exchanges.find((one) => one.uuid === uuid)
+    if (exchange === undefined) throw usageError(`--skip ${uuid}: the election has no such exchange`)
+    return exchange
+  })
+  return exchanges.filter(
+    ({ isReserve, weight, group }) =>
+      !isReserve && !full.some((one) => one.weight === weight && one.group === group),
+  )
+}
+
+/** Chooses one of the exchanges of a weight at random. */
+function dealtTo(exchanges: readonly Listed[], weight: bigint): Listed {
+  const own = exchanges.filter((one) => one.weight === weight)
+  if (own.length === 0) throw usageError(`no exchange is left for voters with weight ${weight}`)
+  return own[Number(bigEndian(systemRandom(8)) % BigInt(own.length))]!
 }
 
 /** Describes an exchange under the name of its election, which voters know. */

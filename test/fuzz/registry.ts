@@ -120,6 +120,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'cli/credentials/way-back.ts openWayBack': 'nothing: it opens a server',
   'cli/browser.ts openBrowser': 'nothing: it starts a browser',
   'enrolment/caster.ts readCastStates': 'nothing: what the desk itself has stored',
+  'enrolment/lone-ballots.ts readLoneBallots': 'fromJson, and the form of a ticket in readEntry',
   'enrolment/evidence.ts readHead': 'parseHead',
   'enrolment/evidence.ts readEntries': 'parseHead, readEntry',
   'enrolment/facts.ts readFacts': 'readElection of client/reads.ts',

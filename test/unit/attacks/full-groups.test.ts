@@ -2,17 +2,18 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex, unwrap, utf8 } from '../../../base/index.ts'
 import { earlierEntry, writeEnrolmentFile } from '../../../cli/credentials/enrolment-file.ts'
-import { withAcceptedRolls } from '../../../enrolment/accepted.ts'
-import { type Enrollee, mergeChoices } from '../../../enrolment/merge.ts'
 import { capGroups } from '../../../enrolment/overfull.ts'
+import { makeRolls } from '../../../enrolment/roll.ts'
 import type { Found } from '../../../enrolment/standing.ts'
 import { MAX_MIXED } from '../../../ledger/index.ts'
-import { readVoterList } from '../../../office/index.ts'
+import { generateTickets } from '../../../office/voters/tickets.ts'
 import { askDesks } from '../../../pages/vote/enrolment/log-in.ts'
 import { anEnrolment, DESKS, type TestEnrolment } from '../../support/merged-desks.ts'
 import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+
+const { signal } = new AbortController()
+const QUIET = { warn() {}, progress() {}, confirms: async () => true, signal: () => signal } as never
 
 describe('a group of an exchange that a desk has filled', () => {
   let town: TestEnrolment
@@ -29,40 +30,45 @@ describe('a group of an exchange that a desk has filled', () => {
       })
     const stolen = through('c', MAX_MIXED)
     const all = [...stolen, ...through('a', 3000), ...through('b', 3000), ...through('c', MAX_MIXED, 1)]
-    assert.deepEqual(capGroups(all, town.terms, new Map()).dropped, stolen.slice(-6000))
-    const letters = new Map([[town.uuids[2]!, 5]])
-    assert.deepEqual(capGroups(all.toReversed(), town.terms, letters).dropped, stolen.slice(-6005).reverse())
+    assert.deepEqual(capGroups(all, town.terms).dropped, stolen.slice(-6000))
+    assert.deepEqual(capGroups(all.toReversed(), town.terms).dropped, stolen.slice(-6000).reverse())
   })
 
-  it('has the same roll and reserve for each clerk, also once accepted, and the report names the others', () =>
+  it('keeps the people who logged in when a registrar fills it with letters, also for them', () =>
     inTemporaryDirectory(async (directory) => {
-      const [first, , reserve] = town.uuids as [string, string, string]
-      const entry = (name: string, aud: string, iat: number) =>
-        town.entry(name, [town.ticket(0), town.ticket(2)], { aud, iat })
-      const entries = [
-        await entry('ada', 'a', 2009),
-        await entry('ben', 'c', 2002),
-        await entry('cy', 'c', 2001),
-      ]
+      const entries = [await town.entry('v0', [town.ticket(0), town.ticket(2)])]
       const paths = await Promise.all(DESKS.map((desk) => town.evidence(directory, desk, { entries })))
-      const list = 'Name;Email\nAda;ada@x.example\nBen;ben@x.example\nCy;cy@x.example\n'
-      const countLetters = async () => new Map([[first, MAX_MIXED - 2]])
-      const hashOf = (roll: readonly Enrollee[]): string => roll.map((one) => toHex(one.credential)).join()
-      for (const files of [paths, paths.toReversed()]) {
-        const choices = await mergeChoices(files, [], unwrap(readVoterList(utf8(list))), { countLetters })
-        const accepted = new Map([[first, hashOf(choices.merged.rolls.get(first)!)]])
-        for (const { rolls, faults } of [choices.merged, withAcceptedRolls(choices, accepted, hashOf)]) {
-          for (const uuid of [first, reserve])
-            assert.deepEqual(
-              rolls.get(uuid)!.map(({ person }) => person.name),
-              ['Ada', 'Cy'],
-            )
-          assert.deepEqual(
-            faults.map(({ code, people }) => [code, ...people]),
-            [['group-full', 'Ben']],
-          )
-        }
+      const rows = Array.from({ length: MAX_MIXED + 1 }, (_, i) => `v${i},v${i}@x.example`)
+      const voters = join(directory, 'voters.csv')
+      await writeFile(voters, ['name,email', ...rows].join('\n'))
+      const roll = async (people: readonly string[]): Promise<unknown> => {
+        const lines = people.map((row, i) => `${row},${`${i}`.padStart(64, '0')}`)
+        await writeFile(join(directory, 'register.csv'), ['name,email,credential', ...lines].join('\n'))
+        const letters = [`${town.uuids[0]}=${directory}`]
+        return makeRolls(paths, { voters, out: join(directory, 'out'), letters }, QUIET)
       }
+      await assert.rejects(roll(rows.slice(0, -1)), /v0 got a letter and have also logged in/)
+      await assert.rejects(roll(rows.slice(1)), /has room for 16383 letters, but there are 16384/)
+    }))
+
+  it('gets no letters if the registrar skips it', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [show, voters] = [join(directory, 'show.json'), join(directory, 'voters.csv')]
+      const times = { opensAt: '', closesAt: '' }
+      const exchanges = town.uuids
+        .slice(0, 4)
+        .map((uuid, i) => ({ uuid, weight: 1, group: i % 2, groups: 2, isReserve: i > 1, ...times }))
+      await writeFile(show, JSON.stringify({ election: town.terms.election, name: 'E', exchanges }))
+      await writeFile(voters, ['name', ...Array.from({ length: 12 }, (_, i) => `Voter v${i}`)].join('\n'))
+      const make = (skip: readonly string[]) =>
+        generateTickets(show, { voters, out: join(directory, 'out'), skip }, QUIET)
+      await assert.rejects(make(['other']), /no such exchange/)
+      await assert.rejects(make(town.uuids.slice(0, 2)), /no exchange is left/)
+      const made = await make([town.uuids[2]!])
+      assert.deepEqual(
+        made.exchanges.map((one) => [one.election, one.voters]),
+        [[town.uuids[1], 12]],
+      )
     }))
 })
 

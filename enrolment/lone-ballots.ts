@@ -1,0 +1,61 @@
+/**
+ * The ballots of exchanges that no honest desk may have. An entry counts even if one desk alone holds it, and that desk
+ * could withhold its ballot. To drop the entry instead would let a desk remove each voter whom another desk has missed.
+ * So the maker of the rolls copies these ballots out of the evidence, into a file for the own desk (`caster.ts`).
+ */
+import { join } from 'node:path'
+import * as z from 'zod'
+import { fromJson } from '../base/index.ts'
+import type { HandedTicket } from '../client/index.ts'
+import { parseAnyBallot } from '../election/any/index.ts'
+import { exists } from '../node/home/home.ts'
+import { OfficeError } from '../office/error.ts'
+import { readInput, writeNewFile } from '../office/files.ts'
+import { readEntry, TICKET } from './entry.ts'
+import { readEntries } from './evidence.ts'
+import type { Judge } from './judge.ts'
+import { LONE_BALLOTS_BYTES_MAX } from './limits.ts'
+import type { Found } from './standing.ts'
+
+const FILE = z.array(TICKET.refine(({ ballot = '' }) => parseAnyBallot(ballot).ok))
+
+const fileIn = (directory: string): string => join(directory, 'ballots.json')
+
+/** Returns the tickets of these entries with verified ballots. `judge` has seen the files. */
+export async function ballotsOf(
+  entries: readonly Found[],
+  paths: readonly string[],
+  judge: Judge,
+): Promise<readonly HandedTicket[]> {
+  const wanted = new Map(entries.map((entry) => [entry.person, entry]))
+  const ballots: HandedTicket[] = []
+  for (const [file, path] of paths.entries()) {
+    if (![...wanted.values()].some(({ files }) => files.has(file))) continue
+    const verdictOn = judge.forFile()
+    for await (const kept of readEntries(path)) {
+      const found = await verdictOn(kept.entry)
+      const entry = readEntry(kept.entry)
+      if (typeof found === 'string' || !entry.ok || wanted.get(found.person)?.nonce !== found.nonce) continue
+      wanted.delete(found.person)
+      for (const { election, credential, ballot } of entry.value.tickets)
+        if (found.tickets.some((one) => one.election === election))
+          ballots.push({ election, credential, ballot: ballot! })
+    }
+  }
+  return ballots.sort((a, b) => (a.credential < b.credential ? -1 : 1))
+}
+
+/** Writes the ballots next to the rolls, and returns the path. */
+export async function writeLoneBallots(directory: string, ballots: readonly HandedTicket[]): Promise<string> {
+  await writeNewFile(fileIn(directory), `${JSON.stringify(ballots)}\n`, 0o600)
+  return fileIn(directory)
+}
+
+/** Reads the ballots that a registrar has put into the directory of its desk; none if there is no such file. */
+export async function readLoneBallots(directory: string): Promise<readonly HandedTicket[]> {
+  const path = fileIn(directory)
+  if (!(await exists(path))) return []
+  const read = FILE.safeParse(fromJson(await readInput(path, LONE_BALLOTS_BYTES_MAX)))
+  if (read.success) return read.data
+  throw new OfficeError('evidence-invalid', `${path} is damaged; copy it again`)
+}

@@ -11,6 +11,7 @@ import { systemRandom } from '../node/random.ts'
 import { OfficeError } from '../office/error.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { html } from '../office/report/html.ts'
+import { guardHttp } from '../web/index.ts'
 import { isAsset, readAsset } from './assets.ts'
 import { enter, leave } from './folder/door.ts'
 import { DeskFolder } from './folder/folder.ts'
@@ -58,6 +59,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const work = new Work()
   const towns = townsOf(folder)
   const server = fastify({ bodyLimit: FORM_BYTES_MAX, forceCloseConnections: true, exposeHeadRoutes: false })
+  guardHttp(server.server)
   server.removeAllContentTypeParsers()
   const whole = (_: unknown, body: Buffer, done: (error: null, body: Buffer) => void): void =>
     done(null, body)

@@ -9,16 +9,7 @@ import type { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
 import type { Logger } from '../node/log.ts'
 import { OfficeError } from '../office/error.ts'
-import {
-  ALL_REQUESTS,
-  type HttpAddress,
-  hostOfIp,
-  oneAtATime,
-  Room,
-  readCertificate,
-  refuseExpectations,
-  shareSockets,
-} from '../web/index.ts'
+import { guardHttp, type HttpAddress, hostOfIp, Room, readCertificate } from '../web/index.ts'
 import type { DayCount } from './day-count.ts'
 import type { EnrolmentDesk } from './desk.ts'
 import { RefusedEntry, STATUS } from './error.ts'
@@ -66,12 +57,10 @@ export async function startServer(
     forceCloseConnections: true,
     rewriteUrl: ({ url = '/' }) => (path !== '/' && url.startsWith(path) ? url.slice(path.length - 1) : url),
     serverFactory: (handler) => {
-      const inOrder = oneAtATime(handler)
-      const server = tls?.serve(inOrder) ?? createServer(ALL_REQUESTS, inOrder)
-      refuseExpectations(server)
+      const server = tls?.serve(handler) ?? createServer(handler)
       server.requestTimeout = REQUEST_TIMEOUT_MS
       server.headersTimeout = REQUEST_TIMEOUT_MS
-      shareSockets(server, CONNECTIONS_MAX)
+      guardHttp(server, CONNECTIONS_MAX)
       return server
     },
   })
@@ -212,7 +201,7 @@ async function startTls(
   if (!first.ok) throw new OfficeError('settings-invalid', first.error.detail)
   if (first.value === undefined) return undefined
   let { cert, key: secret } = first.value
-  const server = createTlsServer({ ...ALL_REQUESTS, cert, key: secret })
+  const server = createTlsServer({ cert, key: secret })
   const timer = setInterval(async () => {
     const next = await read()
     if (!next.ok) return logger.error('the new certificate cannot be used', { reason: next.error.detail })

@@ -3,11 +3,12 @@
  * library that it uses. An invalid frame ends the whole process, because the package does not listen for the error. And it keeps sockets that
  * never become a WebSocket, in any number.
  */
-import type { ServerResponse } from 'node:http'
-import type { Server } from 'node:net'
+import type { Server as HttpServer, ServerResponse } from 'node:http'
+import type { Server, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { webSockets } from '@libp2p/websockets'
 import { assert } from '../base/index.ts'
+import { guardHttp } from './http-guard.ts'
 import type { Transports } from './libp2p-node.ts'
 import {
   CLOSE_TIMEOUT_MS,
@@ -15,8 +16,7 @@ import {
   MAX_WEBSOCKET_SOCKETS,
   UPGRADE_TIMEOUT_MS,
 } from './limits.ts'
-import { shareSockets } from './socket-places.ts'
-import { MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from './wire-limits.ts'
+import { MAX_UPGRADE_BYTES, MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from './wire-limits.ts'
 
 type Transport = ReturnType<Transports[number]>
 type Listener = ReturnType<Transport['createListener']>
@@ -24,6 +24,9 @@ type Listener = ReturnType<Transport['createListener']>
 /** Members of the package's listener that are missing from its published interface. */
 interface Inside {
   readonly server: Server
+  /** `listen` makes one of these two, which parses the requests of `server`. */
+  readonly http?: HttpServer
+  readonly https?: HttpServer
   httpRequestHandler(request: unknown, response: ServerResponse): void
   readonly wsServer: {
     readonly options: Record<'maxPayload' | 'maxFragments' | 'maxBufferedChunks' | 'closeTimeout', number>
@@ -51,8 +54,9 @@ function limited(listener: Listener, upgradeMs: number): Listener {
   assert(typeof wsServer.options.maxBufferedChunks === 'number', 'ws limits the pieces of a message')
   wsServer.options.maxFragments = MAX_WEBSOCKET_FRAGMENTS
   wsServer.options.maxBufferedChunks = MAX_WEBSOCKET_READS
-  // A refused WebSocket is read without limits until it has closed, and so is a series of other requests.
+  // A refused WebSocket is read without limits until it has closed.
   wsServer.options.closeTimeout = CLOSE_TIMEOUT_MS
+  // A request that is no upgrade, such as a proxy's health check, gets one answer.
   const refuse = inside.httpRequestHandler.bind(inside)
   inside.httpRequestHandler = (request, response) =>
     refuse(request, response.setHeader('connection', 'close'))
@@ -65,7 +69,14 @@ function limited(listener: Listener, upgradeMs: number): Listener {
       upgraded.add(socket)
       take(webSocket, from)
     })
-  shareSockets(server, MAX_WEBSOCKET_SOCKETS)
+  const listen = listener.listen.bind(listener)
+  listener.listen = async (address) => {
+    await listen(address)
+    const http = inside.http ?? inside.https
+    assert(http !== undefined, 'a WebSocket listener has an HTTP server')
+    guardHttp(http, MAX_WEBSOCKET_SOCKETS, server)
+    inside.http?.on('connection', limitHead)
+  }
   server.on('connection', (socket) => {
     const timer = setTimeout(() => {
       if (!upgraded.has(socket)) socket.destroy(new Error('the other side opens no WebSocket'))
@@ -73,4 +84,14 @@ function limited(listener: Listener, upgradeMs: number): Listener {
     socket.once('close', () => clearTimeout(timer))
   })
   return listener
+}
+
+/** Ends a socket whose request never ends. Node.js does not count empty lines and spaces as headers. */
+function limitHead(socket: Socket & { readonly parser?: unknown }): void {
+  const count = (): void => {
+    // Node.js takes the parser away at an upgrade.
+    if (!socket.parser) socket.off('data', count)
+    else if (socket.bytesRead > MAX_UPGRADE_BYTES) socket.destroy()
+  }
+  socket.on('data', count)
 }

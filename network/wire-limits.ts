@@ -28,3 +28,14 @@ export const MAX_UNSENT_FRAMES = 16_384
 export const MAX_UNSENT_BYTES: number = 64 * 1024 * 1024
 /** Maximum pieces of a gossip stream that wait to be read. Above this, it is cut without a penalty. */
 export const MAX_GOSSIP_UNREAD_PIECES = 100_000
+
+/** Maximum sockets of an HTTP server without a limit of its own. Such a server is for one local person. */
+export const MAX_HTTP_SOCKETS = 4096
+/** Maximum requests that wait behind another one on the same connection. Browsers send none. */
+export const MAX_PIPELINED_REQUESTS = 16
+/** Minimum average size of the pieces of a body. A piece of one byte needs about this much memory. */
+export const MIN_BODY_PIECE_BYTES = 256
+/** Maximum bytes by which a series of pieces may be too small. Any body may come in 256 pieces. */
+export const MAX_MISSING_PIECE_BYTES: number = 256 * MIN_BODY_PIECE_BYTES
+/** Maximum bytes before a socket becomes a WebSocket. Node.js allows headers of 16 KiB. */
+export const MAX_UPGRADE_BYTES: number = 32 * 1024

@@ -1,5 +1,5 @@
 /** Serves the web pages, and answers the questions of browsers and other software. */
-export { hostOfIp, shareSockets } from '../network/index.ts'
+export { guardHttp, hostOfIp } from '../network/index.ts'
 export { parseSite, SITE_FILE, type Site } from '../pages/index.ts'
 export { type CertificateFault, readCertificate } from './certificate.ts'
 export { WebError } from './error.ts'
@@ -7,6 +7,5 @@ export { GENESIS_FILE, type SiteFile, type SiteOptions, siteFiles } from './file
 export type { Headers } from './headers.ts'
 export { Line, Room } from './line.ts'
 export { type HttpAddress, httpSockets, parseHttpListen } from './listen.ts'
-export { ALL_REQUESTS, oneAtATime, refuseExpectations } from './listener.ts'
 export { type RunningWeb, startWeb, type WebOptions } from './server.ts'
 export { PAGES_SETTINGS, type PagesSettings, pagesFaults } from './settings.ts'

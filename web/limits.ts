@@ -15,8 +15,6 @@ export const MAX_CONNECTIONS = 8192
 export const CROWDED_CONNECTIONS: number = MAX_CONNECTIONS / 2
 /** Connections of one host. A school or a mobile network has one address for all its voters. */
 export const MAX_HOST_CONNECTIONS: number = MAX_CONNECTIONS / 2
-/** Maximum requests that wait behind another one on the same connection. Browsers send none. */
-export const MAX_PIPELINED_REQUESTS = 16
 /** How long a connection waits for the browser's next request. */
 export const KEEP_ALIVE_MS = 10_000
 /** Bytes of all headers of a request. Browsers send about 1 KiB, and the pages set no cookies. */

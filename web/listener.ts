@@ -2,7 +2,7 @@
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
-import { hostOfIp, shareSockets } from '../network/index.ts'
+import { guardHttp, hostOfIp } from '../network/index.ts'
 import type { Certificate } from './certificate.ts'
 import { WebError } from './error.ts'
 import {
@@ -12,7 +12,6 @@ import {
   MAX_CONNECTIONS,
   MAX_HEADER_BYTES,
   MAX_HOST_CONNECTIONS,
-  MAX_PIPELINED_REQUESTS,
   REQUEST_TIMEOUT_MS,
   SILENCE_MS,
 } from './limits.ts'
@@ -50,9 +49,6 @@ const LIMITS: ConnectionLimits = {
   silenceMs: SILENCE_MS,
 }
 
-/** Hands requests without a `Host` to the handler, too. Node.js would queue its own answers outside every limit. */
-export const ALL_REQUESTS = { requireHostHeader: false } as const
-
 /** Listens at `place` (HOST:PORT), with TLS if there is a certificate. Throws a `WebError` if that fails. */
 export async function listen(
   place: string,
@@ -61,14 +57,11 @@ export async function listen(
   limits: ConnectionLimits = LIMITS,
 ): Promise<Listener> {
   const { host, port } = parseHttpListen(place)!
-  const inOrder = oneAtATime(handler)
-  const options = { ...limits, ...ALL_REQUESTS }
   const tls =
     certificate &&
-    createTlsServer({ ...options, ...pemOf(certificate), handshakeTimeout: HEADERS_TIMEOUT_MS }, inOrder)
-  const server: Server = tls ?? createServer(options, inOrder)
-  shareSockets(server, MAX_CONNECTIONS)
-  refuseExpectations(server)
+    createTlsServer({ ...limits, ...pemOf(certificate), handshakeTimeout: HEADERS_TIMEOUT_MS }, handler)
+  const server: Server = tls ?? createServer(limits, handler)
+  guardHttp(server, MAX_CONNECTIONS)
   server.timeout = limits.silenceMs
   const connections = countConnections(server)
   await new Promise<void>((resolve, reject) => {
@@ -85,33 +78,6 @@ export async function listen(
       await closed
     },
   }
-}
-
-/**
- * Begins a pipelined request only when those before it are answered. On Node.js 20, a response that still waits gets no
- * `close` when its connection ends, so its handler would keep its place in a line for good.
- */
-export function oneAtATime(handler: RequestListener): RequestListener {
-  const waiting = new WeakMap<Socket, number>()
-  return (request, response) => {
-    if (response.socket !== null) return handler(request, response)
-    const { socket } = request
-    const count = (waiting.get(socket) ?? 0) + 1
-    // A body that waits in chunks of one byte takes a hundred times its size.
-    const isChunked = request.headers['transfer-encoding'] !== undefined
-    if (count > MAX_PIPELINED_REQUESTS || isChunked) return void socket.destroy()
-    waiting.set(socket, count)
-    response.once('socket', () => {
-      waiting.set(socket, waiting.get(socket)! - 1)
-      // Node.js is still handing over the socket.
-      queueMicrotask(() => socket.destroyed || handler(request, response))
-    })
-  }
-}
-
-/** Ends a connection with an unknown `Expect` header. Node.js would queue answers to it outside every limit. */
-export function refuseExpectations(server: Server): void {
-  server.on('checkExpectation', ({ socket }) => socket.destroy())
 }
 
 function pemOf({ cert, key }: Certificate): { readonly cert: Buffer; readonly key: Buffer } {

@@ -6,6 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { createServer, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { OfficeError } from '../../office/error.ts'
+import { guardHttp } from '../../web/index.ts'
 
 /**
  * What a log-in ended with: the provider's token, a reference for which the desk gives it out, or the code of the
@@ -62,9 +63,14 @@ export async function openWayBack(nonce: string, port = 0): Promise<WayBack> {
     if (request.url !== path) return answer(response, 404, 'text/plain', 'Nothing is here.')
     if (request.method !== 'POST') return answerWithPage(response)
     let body = ''
-    for await (const piece of request.setEncoding('utf8')) {
-      body += piece
-      if (body.length > BODY_LENGTH_MAX) break
+    try {
+      for await (const piece of request.setEncoding('utf8')) {
+        body += piece
+        if (body.length > BODY_LENGTH_MAX) break
+      }
+    } catch {
+      // The connection has ended.
+      return
     }
     const result = body.length > BODY_LENGTH_MAX ? undefined : logInResultIn(body, nonce)
     if (result === undefined) return answer(response, 400, 'text/plain', 'This is no log-in.')
@@ -72,6 +78,7 @@ export async function openWayBack(nonce: string, port = 0): Promise<WayBack> {
     answer(response, 200, 'text/plain', '')
     wake()
   })
+  guardHttp(server)
   await listening(server, port)
   return {
     address: `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`,

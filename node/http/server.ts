@@ -6,10 +6,11 @@
  * could then read the endpoints. The requests of such a page name the foreign host, so the server refuses them.
  */
 import { timingSafeEqual } from 'node:crypto'
+import { lookup } from 'node:dns/promises'
 import fastify from 'fastify'
 import { utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
-import { type HttpAddress, parseHttpListen, shareSockets } from '../../web/index.ts'
+import { guardHttp, type HttpAddress, parseHttpListen } from '../../web/index.ts'
 import { NodeError } from '../error.ts'
 import { HTTP_REQUEST_TIMEOUT_MS, MAX_HTTP_CONNECTIONS } from '../limits.ts'
 
@@ -40,12 +41,29 @@ export async function startHttpServer(
   { address, token }: { readonly address: HttpAddress; readonly token?: string | undefined },
   endpoints: readonly Endpoint[],
 ): Promise<HttpServer> {
+  // For the second address of `localhost`, fastify would start a server without the guard.
+  const found = address.host === 'localhost' ? await lookup(address.host, { all: true }).catch(() => []) : []
+  const [host = address.host, ...others] = found.map((one) => one.address)
+  const first = await serve({ ...address, host }, token, endpoints)
+  const port = Number(new URL(first.url).port || 80)
+  const servers: (HttpServer | undefined)[] = [first]
+  // A machine may have a name for ::1, but no IPv6.
+  for (const other of others)
+    servers.push(await serve({ ...address, host: other, port }, token, endpoints).catch(() => undefined))
+  return { url: first.url, stop: async () => void (await Promise.all(servers.map((one) => one?.stop()))) }
+}
+
+async function serve(
+  address: HttpAddress,
+  token: string | undefined,
+  endpoints: readonly Endpoint[],
+): Promise<HttpServer> {
   const server = fastify({
     requestTimeout: HTTP_REQUEST_TIMEOUT_MS,
     connectionTimeout: HTTP_REQUEST_TIMEOUT_MS,
     forceCloseConnections: true,
   })
-  shareSockets(server.server, MAX_HTTP_CONNECTIONS)
+  guardHttp(server.server, MAX_HTTP_CONNECTIONS)
   server.addHook('onRequest', async (request, reply) => {
     if (token === undefined) {
       const host = request.host.toLowerCase()

@@ -2,7 +2,7 @@
  * The limits that every HTTP server of psephos has, whatever it serves. Node.js itself parses and queues any
  * number of requests and of pieces of a body, and answers some requests before a handler sees them.
  */
-import type { IncomingMessage, RequestListener, Server } from 'node:http'
+import type { IncomingMessage, Server } from 'node:http'
 import type { Server as NetServer, Socket } from 'node:net'
 import { shareSockets } from './socket-places.ts'
 import {
@@ -36,7 +36,7 @@ export function guardHttp(
   // Node.js would queue its own answers to a missing `Host` or an unknown `Expect` outside every limit.
   Object.assign(server, { requireHostHeader: false })
   server.on('checkExpectation', ({ socket }) => cut(socket))
-  const handlers = server.listeners('request') as readonly RequestListener[]
+  const handlers = server.listeners('request')
   const connections = new WeakMap<Socket, Held>()
   server.removeAllListeners('request').on('request', (request, response) => {
     const { socket } = request

@@ -118,3 +118,12 @@ describe('plain HTTP at a WebSocket port', () => {
     assert.equal((await send(server.port, `GET${' '.repeat(200_000)}${LAST.slice(3)}`)).parsed, 0)
   })
 })
+
+describe("the operator's server on localhost", () => {
+  it('is guarded at 127.0.0.1', async () => {
+    const { url, stop } = await startHttpServer({ address: { ...LOCAL, host: 'localhost' } }, [])
+    const { parsed } = await send(portOf(url), GET.repeat(500) + LAST)
+    await stop()
+    assert.ok(parsed > 0 && parsed < 20)
+  })
+})

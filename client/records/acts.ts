@@ -58,12 +58,9 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
       const { trustee, batch, credentials } = transaction
       const struck = credentials.map(toHex)
       const part = `decrypted its part of batch ${batch} of the tickets of voters who voted on paper`
-      return struck.length === 0
-        ? act('trustee', trustee, part, { batch })
-        : act('trustee', trustee, `${part}, which struck off ${counted(struck.length, 'voter')}`, {
-            batch,
-            struck,
-          })
+      if (struck.length === 0) return act('trustee', trustee, part, { batch })
+      const text = `${part}, which named ${counted(struck.length, 'credential')} to be struck off`
+      return act('trustee', trustee, text, { batch, struck })
     }
     case 'paperTotals': {
       const { registrar, number, totals } = transaction

@@ -44,7 +44,7 @@ export interface Act {
   /** The attempt of the key ceremony, counted from 1. */
   readonly attempt?: number
   readonly roll?: RollPart
-  /** Public credentials of the struck-off voters, in hexadecimal. */
+  /** Public credentials to be struck off, in hexadecimal. The ledger skips false ones from a batch of tickets. */
   readonly struck?: readonly string[]
   /** The number of the batch of tickets that trustees open. */
   readonly batch?: number

@@ -88,7 +88,7 @@ describe('voters on paper without their credentials', () => {
       'trustee 1 shuffled batch 1 of the tickets of voters who voted on paper',
       'trustee 2 shuffled batch 1 of the tickets of voters who voted on paper',
       'trustee 1 decrypted its part of batch 1 of the tickets of voters who voted on paper',
-      'trustee 2 decrypted its part of batch 1 of the tickets of voters who voted on paper, which struck off 2 voters',
+      'trustee 2 decrypted its part of batch 1 of the tickets of voters who voted on paper, which named 2 credentials to be struck off',
     ])
   })
 

@@ -1,7 +1,7 @@
 /** Formats results as text for people. Apart from `text.ts`, which every command loads. */
 import { addCounts, choiceNames, isLists } from '../election/audit/index.ts'
 import type { AnyQuestion, Counts } from '../election/index.ts'
-import { indent, table } from './text.ts'
+import { indent, oneLine, table } from './text.ts'
 
 /**
  * Formats a table per question with the votes for each answer, and for blank if that is allowed. Candidates stand below their list. With paper votes, it also has
@@ -19,7 +19,7 @@ export function resultTable(questions: readonly AnyQuestion[], electronic: Count
           ])
         : choiceNames(question, '(blank)')
       const rows = names.map((label, k) => [label, ...columns.map((counts) => counts[i]?.[k] ?? 0n)])
-      return `${question.question}\n\n${indent(table([['answer', ...heads], ...rows]))}`
+      return `${oneLine(question.question)}\n\n${indent(table([['answer', ...heads], ...rows]))}`
     })
     .join('\n\n')
 }

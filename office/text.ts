@@ -21,6 +21,14 @@ export function printable(text: string): string {
   return text.replace(/[^\P{C}\n\t]/gu, '�')
 }
 
+/**
+ * Formats a text that others chose, or a line that contains one, for a terminal. After a line break, or after
+ * blanks up to the end of the line, the rest of the text would look like a sentence of psephos.
+ */
+export function oneLine(text: string): string {
+  return printable(text.replace(/(?<=\S)\s{4,}|[\n\t\u2028\u2029]/g, ' '))
+}
+
 type Cell = string | number | bigint
 
 /** Formats rows as a table with a heading and a rule. Columns of numbers are aligned to the right. */
@@ -51,7 +59,7 @@ function columns(rows: readonly (readonly Cell[])[], body: readonly (readonly Ce
 }
 
 function cellText(cell: Cell): string {
-  return printable(String(cell)).replace(/[\n\t]/g, ' ')
+  return oneLine(String(cell))
 }
 
 function widthsOf(rows: readonly (readonly string[])[]): readonly number[] {

@@ -1,4 +1,5 @@
 /** `psephos export` and `records`, for one election or for a poll over several electorates. */
+
 import type { CertifiedPoll, ElectionRecords } from '../../client/index.ts'
 import { type ExportOptions, exportArchives } from '../../office/audit/export.ts'
 import { writeHints } from '../../office/audit/hints.ts'
@@ -8,6 +9,7 @@ import { type Connection, type NetworkOptions, withNetwork } from '../../office/
 import { pollOf } from '../../office/records/poll-text.ts'
 import { recordsJson, recordsText } from '../../office/records/records-text.ts'
 import { reportElection, reportPoll } from '../../office/report/certified.ts'
+import { oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
 /** Writes the archive of one election, or a directory with an archive for each electorate of a poll. */
@@ -74,7 +76,7 @@ async function reportOne(uuid: string, file: string, network: Connection, contex
   const { read, acts } = chain.records
   const outcome = problem === undefined ? 'every check passed' : 'a check that FAILED'
   context.say(
-    `${file}: the report of ${read.record.draft.name}, with ${acts.length} acts${summary === undefined ? '' : ` and ${outcome}`}. It is a single file; open or print it in any browser.`,
+    `${file}: the report of ${oneLine(read.record.draft.name)}, with ${acts.length} acts${summary === undefined ? '' : ` and ${outcome}`}. It is a single file; open or print it in any browser.`,
   )
   const audit = summary && { audit: summary }
   context.end({ ...recordsJson(chain.records), ok: problem === undefined, report: file, ...audit })
@@ -89,7 +91,7 @@ async function reportAll(
 ): Promise<void> {
   const { problem } = await reportPoll(poll, file, network, context)
   context.say(
-    `${file}: the report of ${poll.name}, with the sum of ${poll.electorates.length} electorates${problem === undefined ? '' : ' and a check that FAILED'}. For all acts in one of them: psephos records UUID --html FILE`,
+    `${file}: the report of ${oneLine(poll.name)}, with the sum of ${poll.electorates.length} electorates${problem === undefined ? '' : ' and a check that FAILED'}. For all acts in one of them: psephos records UUID --html FILE`,
   )
   context.end({ ok: problem === undefined, poll: poll.id, name: poll.name, report: file })
   if (problem !== undefined) throw auditFailure(problem)

@@ -1,10 +1,12 @@
 /** `psephos credentials exchange`: exchanges a letter's code for a new credential. Not even the office that printed the letter learns whose it is. */
+
 import { PsephosError } from '../../client/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
 import { type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { tellCustody } from '../../office/records/custody.ts'
+import { oneLine } from '../../office/text.ts'
 import type { Answers, Context } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
@@ -46,7 +48,7 @@ export async function runExchange(uuid: string, options: ExchangeOptions, contex
       context.say(
         `Your letter is exchanged (final at height ${height}). You no longer need it.`,
         '',
-        `${out}  PRIVATE: your credential for ${draft.name}. You need it to vote. Keep it secret.`,
+        `${out}  PRIVATE: your credential for ${oneLine(draft.name)}. You need it to vote. Keep it secret.`,
         '',
         `If you lose it, exchange the letter again until ${localTime(closesAt)}: the last exchange counts.`,
         `Then, before the vote opens on ${localTime(draft.opensAt)}, check that you are on the roll:`,

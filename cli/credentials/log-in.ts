@@ -25,7 +25,7 @@ import { requireFree, writeNewFile } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
 import { tellCustody } from '../../office/records/custody.ts'
-import { count } from '../../office/text.ts'
+import { count, oneLine } from '../../office/text.ts'
 import { requireUuid } from '../../office/voters/credentials.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import type { Context } from '../context.ts'
@@ -290,7 +290,7 @@ async function sayWhatNow(
     )
   const state = isSure ? 'You have enrolled' : 'A desk has refused your entry, so you may not be enrolled'
   context.say(
-    `${state} for ${draft.name}. ${desks === 1 ? 'One desk has' : `${desks} desks have`} stored your entry.`,
+    `${state} for ${oneLine(draft.name)}. ${desks === 1 ? 'One desk has' : `${desks} desks have`} stored your entry.`,
     '',
     `${out}  PRIVATE: your credential. You need it to vote. Keep it secret. It cannot be replaced after ${localTime(closesAt)}.`,
     `${enrolmentPath(out)}  the receipts, in case you are missing on the roll`,

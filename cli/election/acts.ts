@@ -6,7 +6,7 @@ import { clockTime, localTime } from '../../office/local-time.ts'
 import type { OfficeOptions } from '../../office/offices.ts'
 import { statePaperCount } from '../../office/records/paper-count.ts'
 import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
-import { isoTime, table } from '../../office/text.ts'
+import { isoTime, oneLine, table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
 export async function runDraft(file: string, options: DraftOptions, context: Context): Promise<void> {
@@ -30,7 +30,11 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
       table([['uuid', 'electorate'], ...electorates.map(({ name, election }) => [election, name])]),
       '',
       ...(hasExchange
-        ? electorates.flatMap(({ name, exchanges: own = [] }) => [`Exchanges of ${name}:`, tableOf(own), ''])
+        ? electorates.flatMap(({ name, exchanges: own = [] }) => [
+            `Exchanges of ${oneLine(name)}:`,
+            tableOf(own),
+            '',
+          ])
         : []),
       hasExchange
         ? 'Each exchange needs its own roll before it opens, and each election the one that psephos roll exchange UUID writes afterwards. Their trustees make the keys by themselves.'
@@ -96,7 +100,7 @@ export async function runPaper(
 ): Promise<void> {
   const { totals, by, record, genesis, fate } = await statePaperCount(uuid, file, options, context)
   context.say(
-    `${by} says of the election "${record.draft.name}": ${totals.ballots} paper ballots.`,
+    `${by} says of the election "${oneLine(record.draft.name)}": ${totals.ballots} paper ballots.`,
     paperText(record) ?? '',
     ...fateText(record, fate),
   )

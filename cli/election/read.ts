@@ -18,7 +18,7 @@ import {
 } from '../../office/records/poll-text.ts'
 import { requireTablePath, savePollResult, saveResult } from '../../office/records/result-file.ts'
 import { countsJson, votesText } from '../../office/records/votes-text.ts'
-import { table, toIntegers } from '../../office/text.ts'
+import { oneLine, table, toIntegers } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 
 export async function runList(options: NetworkOptions, context: Context): Promise<void> {
@@ -85,7 +85,7 @@ function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis):
   const all = electorates.map(({ name, read }) => ({ name, lines: custodyText(custodyOf(read, genesis)) }))
   return [...new Set(all.flatMap(({ lines }) => lines))].map((line) => {
     const names = all.flatMap(({ name, lines }) => (lines.includes(line) ? [name] : []))
-    return names.length === all.length ? line : `${names.join(', ')}: ${line}`
+    return names.length === all.length ? line : `${oneLine(names.join(', '))}: ${line}`
   })
 }
 
@@ -115,7 +115,7 @@ export async function runResult(id: string, options: ResultOptions, context: Con
     const beside = paperText(record)
     const figures = recordFigures(record)
     context.say(
-      `${record.draft.name}\n`,
+      `${oneLine(record.draft.name)}\n`,
       votesText(figures),
       `\n${turnout(record)} ${beside === undefined ? '' : `${beside} `}Certified at height ${height}. ${proofsText(record)} To recount the ballots: psephos export, then psephos audit.`,
       ...saved,

@@ -1,10 +1,12 @@
 /** `psephos trustee run` and `allow`: a trustee without a validator, and the permissions that any trustee asks for. */
+
 import { toHex } from '../../base/index.ts'
 import { readAnyHome } from '../../node/home/home.ts'
 import { createReload } from '../../node/home/reload.ts'
 import { openDecryptions, type WaitingDecryption } from '../../node/home/trustee-decryptions.ts'
 import { OfficeError } from '../../office/error.ts'
 import { genesisPeers } from '../../office/network.ts'
+import { oneLine } from '../../office/text.ts'
 import { startTrustee } from '../../office/trustee/alone.ts'
 import type { Context } from '../context.ts'
 import { requireOwner } from '../operating/owner.ts'
@@ -59,13 +61,13 @@ export async function runAllow(
 function waitingText({ kind, election, name, voters, closedAt, hash, reason }: WaitingDecryption): string {
   if (kind === 'ceremony')
     return [
-      `${name} (${election}): the key ceremony, which an earlier release of psephos began`,
+      `${oneLine(name)} (${election}): the key ceremony, which an earlier release of psephos began`,
       '  Allow it only if the election with this id has never opened. Check the id with its administrator. ' +
         'If the election has opened, this is a made-up ceremony, and the answer can reveal its key.',
     ].join('\n')
   if (kind === 'tickets')
     return [
-      `${name} (${election}): voters who voted on paper, to be struck off by their tickets`,
+      `${oneLine(name)} (${election}): voters who voted on paper, to be struck off by their tickets`,
       `  This home was restored from a backup after the exchange of ${closedAt}. If its trustee has opened other tickets since the backup was made, the two together can reveal which credential is whose.`,
     ].join('\n')
   const why =
@@ -73,7 +75,7 @@ function waitingText({ kind, election, name, voters, closedAt, hash, reason }: W
       ? 'This home was restored from a backup after the closing. If its trustee has decrypted another tally of this election since the backup was made, the two together reveal votes.'
       : 'Fewer voters have voted than trusteeMinVoters in node.yaml asks for. The fewer voters there are, the more the result reveals about each of them.'
   return [
-    `${name} (${election}), closed at ${closedAt}`,
+    `${oneLine(name)} (${election}), closed at ${closedAt}`,
     `  voters whose votes are in the sum: ${voters}`,
     `  encrypted tally: ${hash}`,
     `  ${why}`,

@@ -1,8 +1,10 @@
 /** Asks a voter at the terminal for the answers, and repeats them in words before anything is encrypted. */
+
 import { chosenIn, methodOf, type QuestionMethod, shownQuestion } from '../../client/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../election/index.ts'
 import { ruleText } from '../../office/drafts/preview.ts'
 import { OfficeError } from '../../office/error.ts'
+import { oneLine } from '../../office/text.ts'
 import type { Context, Terminal } from '../context.ts'
 import { type Choice, isBlank, readCandidates, readChoice, readGrade, readRanking } from './typed-answers.ts'
 
@@ -17,13 +19,13 @@ export async function askAnswers(
   const answers: Choice[] = []
   for (const [i, question] of questions.entries()) {
     context.progress(
-      `\n${questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''}${question.question}`,
+      `\n${questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''}${oneLine(question.question)}`,
     )
     answers.push(await askOne(question, terminal, context))
   }
   context.progress('\nYour vote:')
   for (const [i, question] of questions.entries())
-    context.progress(`  ${question.question}  ${choiceText(question, answers[i]!)}`)
+    context.progress(`  ${oneLine(question.question)}  ${oneLine(choiceText(question, answers[i]!))}`)
   if (questions.some(isNumbers))
     context.progress(
       '\nAfter the election, everybody can see each ranking and each grade, without the voter.',
@@ -38,8 +40,8 @@ function askOne(question: AnyQuestion, terminal: Terminal, context: Progress): P
   if (isLists(question)) {
     let number = 1
     for (const [list, ...candidates] of question.answers) {
-      context.progress(`  ${list}`)
-      for (const candidate of candidates) context.progress(`    ${number++}  ${candidate}`)
+      context.progress(`  ${oneLine(list!)}`)
+      for (const candidate of candidates) context.progress(`    ${number++}  ${oneLine(candidate)}`)
     }
     const prompt = 'Candidates of one list (numbers or names; the name of a list means all of it): '
     return askUntil(prompt, (text) => readCandidates(question, text), terminal, context)
@@ -97,7 +99,7 @@ async function askEach(
       const grade = readGrade(method, text)
       return typeof grade === 'string' ? grade : [grade]
     }
-    const [grade] = await askUntil(`${answer} (${rule}): `, read, terminal, context)
+    const [grade] = await askUntil(`${oneLine(answer)} (${rule}): `, read, terminal, context)
     if (grade === undefined) return answers.map(() => 0)
     given.push(grade)
   }
@@ -107,7 +109,7 @@ async function askEach(
 }
 
 function showAnswers(answers: readonly string[], context: Progress): void {
-  for (const [i, answer] of answers.entries()) context.progress(`  ${i + 1}  ${answer}`)
+  for (const [i, answer] of answers.entries()) context.progress(`  ${i + 1}  ${oneLine(answer)}`)
 }
 
 async function askUntil(
@@ -119,7 +121,7 @@ async function askUntil(
   for (;;) {
     const choice = read(await terminal.ask(prompt, 'shown'))
     if (typeof choice !== 'string') return choice
-    context.progress(choice)
+    context.progress(oneLine(choice))
   }
 }
 

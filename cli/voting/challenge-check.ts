@@ -8,7 +8,7 @@ import { electionOf } from '../../ledger/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import { type Connection, type NetworkOptions, readTrust, withNetwork } from '../../office/network.ts'
-import { indent } from '../../office/text.ts'
+import { indent, oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { CHALLENGE_BYTES_MAX, CHALLENGES_MAX } from '../limits.ts'
 
@@ -125,10 +125,10 @@ function requireFresh(opened: readonly Opened[]): void {
 function sayChallenge({ file, name, uuid, commitment, choices }: Opened, context: Context): void {
   const questions = choices.map(({ question, chosen }) => {
     const answers = chosen.length === 0 ? ['(nothing)'] : chosen
-    return `${question}\n${indent(answers.join('\n'))}`
+    return `${oneLine(question)}\n${indent(answers.map(oneLine).join('\n'))}`
   })
   context.say(
-    `${file}: the device told the truth. Its ballot for "${name}" (${uuid}) with the commitment\n`,
+    `${file}: the device told the truth. Its ballot for "${oneLine(name)}" (${uuid}) with the commitment\n`,
     `  ${commitment}\n`,
     'is exactly what these choices give with the randomness in the file:\n',
     `${indent(questions.join('\n'))}\n`,

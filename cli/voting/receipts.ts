@@ -7,7 +7,7 @@ import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
 import { type NetworkOptions, readTrust, withNetwork } from '../../office/network.ts'
-import { isoTime } from '../../office/text.ts'
+import { isoTime, oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { RECEIPT_BYTES_MAX } from '../limits.ts'
 
@@ -88,7 +88,7 @@ function sayStanding(standing: Standing, draft: ElectionDraft, context: Context)
   const { tracker, height, time, counts, isOnBoard, isStruckOff } = standing
   const where = isOnBoard ? 'is on the board' : 'is not on the board'
   context.say(
-    `${draft.name}\n\n  ${tracker}\n`,
+    `${oneLine(draft.name)}\n\n  ${tracker}\n`,
     `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${where}${
       counts ? ' and is the one that counts for its credential' : ''
     }.`,

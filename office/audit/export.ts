@@ -1,4 +1,5 @@
 /** Fetches the Belenios archives of elections, whose last events a quorum has certified. */
+
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type ArchiveSink, type CertifiedExport, type Client, proofsFileOf } from '../../client/index.ts'
@@ -9,6 +10,7 @@ import { OfficeError, orFail } from '../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../files.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
 import { pollOf } from '../records/poll-text.ts'
+import { oneLine } from '../text.ts'
 import { withFile } from './file-source.ts'
 import { writeProofs } from './proofs.ts'
 
@@ -44,11 +46,11 @@ export function exportArchives(
     for (const [i, { name, read }] of poll.electorates.entries()) {
       const { draft, board, phase } = read.record
       const path = join(out, `${String(i + 1).padStart(digits, '0')}-${fileName(name)}.bel`)
-      if (board === undefined) desk.warn(`${name} has no archive: it is ${phase}`)
+      if (board === undefined) desk.warn(`${oneLine(name)} has no archive: it is ${phase}`)
       else archives.push({ electorate: name, ...(await exportTo(client, draft.uuid, path, desk)) })
     }
     if (archives.length > 0) return { isPoll: true, archives }
-    throw new OfficeError('not-open', `no electorate of ${poll.name} has opened yet`)
+    throw new OfficeError('not-open', `no electorate of ${oneLine(poll.name)} has opened yet`)
   })
 }
 

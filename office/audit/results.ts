@@ -1,7 +1,7 @@
 /** What an audited archive says was voted, question by question, for the terminal and for scripts. */
 import type { QuestionOutcome } from '../../election/audit/index.ts'
 import { resultTable } from '../result-table.ts'
-import { indent, toInteger } from '../text.ts'
+import { indent, oneLine, toInteger } from '../text.ts'
 import type { NumbersResult } from './numbers-results.ts'
 
 /** Formats the votes for each question that has some. `hasPaper`: whether people also voted on paper, if known. */
@@ -10,10 +10,10 @@ export async function resultsText(outcomes: readonly QuestionOutcome[], hasPaper
 }
 
 async function outcomeText({ type, question, votes }: QuestionOutcome, hasPaper?: boolean): Promise<string> {
-  if (votes === undefined) return question.question
+  if (votes === undefined) return oneLine(question.question)
   if (type === 'NonHomomorphic') {
     const { numbersText } = await import('./numbers-results.ts')
-    return `${question.question}\n\n${indent(numbersText(question, votes, hasPaper))}`
+    return `${oneLine(question.question)}\n\n${indent(numbersText(question, votes, hasPaper))}`
   }
   return resultTable([question], [type === 'Lists' ? votes.flat() : votes])
 }

@@ -1,7 +1,7 @@
 /** Refuses an archive that failed its audit. */
 import type { AuditReport } from '../../election/audit/index.ts'
 import { OfficeError } from '../error.ts'
-import { count } from '../text.ts'
+import { count, oneLine } from '../text.ts'
 
 /** Fails with `audit-failed` if a check has failed, and with `archive-malformed` if the file is no archive. */
 export function requireSound(file: string, { ok, election, checks }: AuditReport): void {
@@ -9,7 +9,9 @@ export function requireSound(file: string, { ok, election, checks }: AuditReport
   const failed = checks.filter((check) => !check.ok)
   const [first] = failed
   const detail =
-    first === undefined ? 'no check could be made' : `${first.id} ${first.name}: ${first.detail ?? ''}`
+    first === undefined
+      ? 'no check could be made'
+      : `${first.id} ${first.name}: ${oneLine(first.detail ?? '')}`
   if (election === '') throw new OfficeError('archive-malformed', `${file} is not a sound archive: ${detail}`)
   throw new OfficeError(
     'audit-failed',

@@ -8,7 +8,7 @@ import {
 } from '../../election/audit/index.ts'
 import { type Desk, slowProgress } from '../desk.ts'
 import { OfficeError } from '../error.ts'
-import { count, table } from '../text.ts'
+import { count, oneLine, table } from '../text.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
 import { type SharedArchive, sourceOfShared } from './file-source.ts'
 import { auditWith, type Beside } from './parallel-audit.ts'
@@ -80,7 +80,7 @@ const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
 export async function auditText({ report, summary }: TimedAudit, hasPaper?: boolean): Promise<string> {
   const { ok, result, counted } = report
   return [
-    `${report.name} (${report.election})`,
+    `${oneLine(report.name)} (${report.election})`,
     checksTable(report.checks),
     ...notesOf(report.checks),
     ...(result !== undefined && ok ? [await resultsText(report.outcomes, hasPaper)] : []),
@@ -94,7 +94,9 @@ export async function auditText({ report, summary }: TimedAudit, hasPaper?: bool
 /** What an audit found besides failures and parts that do not exist yet. */
 function notesOf(checks: readonly AuditCheck[]): readonly string[] {
   const notes = checks.filter(({ ok, detail }) => ok && detail !== undefined && !isNotYet(detail))
-  return notes.length === 0 ? [] : [notes.map(({ id, detail }) => `Note on ${id}: ${detail}`).join('\n')]
+  return notes.length === 0
+    ? []
+    : [notes.map(({ id, detail }) => oneLine(`Note on ${id}: ${detail}`)).join('\n')]
 }
 
 export function checksTable(checks: readonly AuditCheck[]): string {

@@ -2,11 +2,13 @@
  * Fetches the whole public record of an election and runs every check of an audit on it. Peers may lie, so the record is
  * certified first: its last event must be the one that a quorum of the validators signed.
  */
+
 import { type CertifiedExport, differenceOf, proofsFileOf, type Urn } from '../../client/index.ts'
 import type { Genesis } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
+import { oneLine } from '../text.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { fetchArchive } from './export.ts'
 import { sourceOfShared } from './file-source.ts'
@@ -60,6 +62,6 @@ export function problemOf(
   { report }: TimedAudit,
 ): string | undefined {
   const failed = report.checks.find(({ ok }) => !ok)
-  if (failed !== undefined) return `${failed.id} ${failed.name}: ${failed.detail ?? ''}`
+  if (failed !== undefined) return `${failed.id} ${failed.name}: ${oneLine(failed.detail ?? '')}`
   return differenceOf(record, report)
 }

@@ -1,4 +1,5 @@
 /** The result of a ranked or graded question in a Belenios archive. It is taken as the archive states it: `psephos audit` proves it. */
+
 import { fromUtf8, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import {
   exchangeIn,
@@ -9,6 +10,7 @@ import {
 } from '../../election/any/index.ts'
 import type { Method } from '../../election/counting/index.ts'
 import { archiveDirectory, isNamedByItsHash, parseEvent, parseSetup } from '../../election/index.ts'
+import { oneLine } from '../text.ts'
 import { rowsOf } from './plain-lists.ts'
 import type { Rankings, RankingsRefusal } from './rankings.ts'
 
@@ -36,7 +38,7 @@ export function readArchivedRankings(
   const questions = questionsIn(bytes)
   if (!questions.ok) return questions
   const [question, ...others] = questions.value.filter((one) => number === undefined || one.number === number)
-  const known = questions.value.map((one) => `${one.number} "${one.question.question}"`).join(', ')
+  const known = questions.value.map((one) => `${one.number} "${oneLine(one.question.question)}"`).join(', ')
   if (question === undefined || others.length > 0)
     return refuse(
       'rankings-invalid',

@@ -1,5 +1,7 @@
 /** Explains the count of a file as plain text. */
+
 import { explainCount, PLAIN_ENGLISH } from '../../client/counting/index.ts'
+import { oneLine } from '../text.ts'
 import type { FileCount } from './count-file.ts'
 import { faultOf } from './faults.ts'
 import { partsText } from './parts-text.ts'
@@ -11,7 +13,7 @@ const INVALID_MAX = 10
 export function countText(counted: FileCount): string {
   const { outcome, rankings } = counted
   return [
-    ...(rankings.title === undefined ? [] : [rankings.title]),
+    ...(rankings.title === undefined ? [] : [oneLine(rankings.title)]),
     partsText(explainCount(counted, PLAIN_ENGLISH)),
     ...(outcome.invalid.length === 0 || rankings.lines === undefined ? [] : [invalidText(counted)]),
   ].join('\n\n')
@@ -24,7 +26,10 @@ function invalidText({ rankings, method, settings, outcome: { invalid } }: FileC
     'Invalid ballots:',
     ...invalid
       .slice(0, INVALID_MAX)
-      .map((ballot) => `  line ${lines[ballot]}: ${faultOf(ballots[ballot]!, method, settings, answers)}`),
+      .map(
+        (ballot) =>
+          `  line ${lines[ballot]}: ${oneLine(faultOf(ballots[ballot]!, method, settings, answers))}`,
+      ),
     ...(more > 0 ? [`  and ${more} more`] : []),
   ].join('\n')
 }

@@ -1,5 +1,7 @@
 /** Writes the explanation of a count as plain text. */
+
 import type { CountPart, PicturePart } from '../../client/counting/index.ts'
+import { oneLine } from '../text.ts'
 import { dividedTable, figuresTable, shortName } from './figures.ts'
 
 export function partsText(parts: readonly CountPart[]): string {
@@ -7,7 +9,7 @@ export function partsText(parts: readonly CountPart[]): string {
 }
 
 function partText(part: CountPart): string {
-  if (part.kind === 'text') return part.lines.join('\n')
+  if (part.kind === 'text') return part.lines.map(oneLine).join('\n')
   if (part.kind === 'picture') return `${part.caption}\n\n${pictureText(part)}`
   const rows = [
     part.head.map((name) => name.toLowerCase()),

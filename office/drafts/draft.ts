@@ -1,4 +1,5 @@
 /** Drafts an election with its exchanges, or a poll over several electorates, from a file that an administrator wrote. */
+
 import { type Custody, custodyOf } from '../../client/index.ts'
 import { createUuid } from '../../election/index.ts'
 import type { ElectionDraft } from '../../ledger/index.ts'
@@ -13,6 +14,7 @@ import { type OfficeOptions, withOffice } from '../offices.ts'
 import { readStructured } from '../reading/structured.ts'
 import { custodyText } from '../records/custody.ts'
 import { risksText, versionIn } from '../risks.ts'
+import { oneLine } from '../text.ts'
 import { warnOfWeights } from '../voters/roll.ts'
 import type { VoterOptions } from '../voters/voter-list.ts'
 import { votersIn } from '../voters/voters-in.ts'
@@ -134,7 +136,7 @@ function custodyPreview(
 ): readonly string[] {
   const texts = drafts.map((draft) => custodyText(custody(draft)))
   if (new Set(texts.map((lines) => lines.join('\n'))).size === 1) return ['', ...texts[0]!]
-  return drafts.flatMap(({ name }, i) => ['', `${name}:`, ...texts[i]!])
+  return drafts.flatMap(({ name }, i) => ['', `${oneLine(name)}:`, ...texts[i]!])
 }
 
 async function warnOfRisks({ client }: Connection, desk: Desk): Promise<void> {

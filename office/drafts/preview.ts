@@ -1,15 +1,17 @@
 /** Shows a draft in words, as voters will see it, before it is fixed for good. */
+
 import { exchangeIn, statedMethod } from '../../election/any/index.ts'
 import type { Method } from '../../election/counting/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../election/index.ts'
 import type { ElectionDraft } from '../../ledger/index.ts'
 import { localTimeText } from '../local-time.ts'
+import { oneLine } from '../text.ts'
 
 /** Returns lines with all texts, rules and times of a draft. Times are those of the clocks in the zone. */
 export function draftPreview(draft: ElectionDraft, timeZone: string): readonly string[] {
   const { name, description, questions, opensAt, closesAt } = draft
   return [
-    name,
+    oneLine(name),
     ...(description === '' ? [] : [description]),
     ...questions.flatMap((question, i) => [
       '',
@@ -23,16 +25,16 @@ export function draftPreview(draft: ElectionDraft, timeZone: string): readonly s
 }
 
 function questionPreview(question: AnyQuestion, number: string): readonly string[] {
-  return [`${number}${question.question}  (${ruleText(question)})`, ...answerLines(question)]
+  return [`${number}${oneLine(question.question)}  (${ruleText(question)})`, ...answerLines(question)]
 }
 
 /** A line for each answer. The candidates of a list stand below it. */
 export function answerLines(question: AnyQuestion): readonly string[] {
   if (exchangeIn([question]) !== undefined) return []
-  if (!isLists(question)) return question.answers.flat().map((answer) => `   - ${answer}`)
+  if (!isLists(question)) return question.answers.flat().map((answer) => `   - ${oneLine(answer)}`)
   return question.answers.flatMap(([list = '', ...candidates]) => [
-    `   - ${list}`,
-    ...candidates.map((candidate) => `     - ${candidate}`),
+    `   - ${oneLine(list)}`,
+    ...candidates.map((candidate) => `     - ${oneLine(candidate)}`),
   ])
 }
 
@@ -57,7 +59,7 @@ function countingText(question: NumbersQuestion): string {
   const { method, settings, grades } = stated
   const { seats = 1, most = 1 } = settings
   const counted = `counted by ${METHOD_NAMES[method]}${seats > 1 ? `, ${seats} seats` : ''}`
-  if (grades.length > 0) return `give each answer a grade: ${grades.join(', ')}; ${counted}`
+  if (grades.length > 0) return `give each answer a grade: ${oneLine(grades.join(', '))}; ${counted}`
   if (method === 'approval') return `mark each answer that you accept; ${counted}`
   return method === 'score'
     ? `give each answer up to ${most} points; ${counted}`

@@ -24,7 +24,7 @@ import { answerLines, ruleText } from '../drafts/preview.ts'
 import { exchangesTable, exchangeText, exchangeView, standingView } from '../exchange/view.ts'
 import { localTime } from '../local-time.ts'
 import { namesOf } from '../names.ts'
-import { count, indent, isoTime, pairs, table, toIntegers } from '../text.ts'
+import { count, indent, isoTime, oneLine, pairs, table, toIntegers } from '../text.ts'
 import { paperText, paperView } from './paper-text.ts'
 import { countsJson } from './votes-text.ts'
 
@@ -136,9 +136,9 @@ export function electionText(
   const winners = winnerLines(record)
   const questions = draft.questions.map((question, i) =>
     [
-      `\n${i + 1}. ${question.question} (${ruleText(question)})`,
+      `\n${i + 1}. ${oneLine(question.question)} (${ruleText(question)})`,
       ...answerLines(question),
-      ...winners[i]!.map((line) => `   ${line}`),
+      ...winners[i]!.map((line) => `   ${oneLine(line)}`),
     ].join('\n'),
   )
   const people = table([['trustee', 'role', 'what it has published'], ...trustees])

@@ -12,6 +12,7 @@ import { PAPER_COUNT_BYTES_MAX } from '../limits.ts'
 import { nameOf } from '../names.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
 import { readStructured } from '../reading/structured.ts'
+import { oneLine } from '../text.ts'
 import { sendAndWait } from '../transact.ts'
 import { areSameTotals, type Fate, fateOf, lastTotals, revealsVotes } from './paper-standing.ts'
 
@@ -77,7 +78,7 @@ export function statePaperTotals(
     if (isSame && fateOf(record, last) !== 'overruled') return outcome(record)
     const agreed = agreedTotals(record)
     const understood = [
-      `${totals.ballots} paper ballots of the election "${record.draft.name}":`,
+      `${totals.ballots} paper ballots of the election "${oneLine(record.draft.name)}":`,
       ...countLines(record, totals),
       ...(last === undefined || isSame
         ? []
@@ -111,8 +112,10 @@ export function statePaperTotals(
 
 function countLines({ draft }: ElectionRecord, { counts }: PaperTotals): readonly string[] {
   return draft.questions.flatMap((question, i) => [
-    `  ${question.question}`,
-    ...choiceNames(question, '(blank)').map((answer, k) => `    ${answer}: ${counts[i]?.[k] ?? 'missing'}`),
+    `  ${oneLine(question.question)}`,
+    ...choiceNames(question, '(blank)').map(
+      (answer, k) => `    ${oneLine(answer)}: ${counts[i]?.[k] ?? 'missing'}`,
+    ),
     ...(isNumbers(question)
       ? ['    not part of this count: rankings and grades on paper are counted by hand']
       : []),

@@ -8,7 +8,7 @@ import type { ElectionDraft, ElectionSummary, PaperTotals } from '../../ledger/i
 import { electorateUuid, isPollId, pollIdIn } from '../../ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { localTime } from '../local-time.ts'
-import { pairs, table, toIntegers } from '../text.ts'
+import { oneLine, pairs, table, toIntegers } from '../text.ts'
 import { electionJson, turnout, whyNoResult } from './election-text.ts'
 import { paperText } from './paper-text.ts'
 import { countsJson, votesText } from './votes-text.ts'
@@ -44,7 +44,7 @@ export function pollText(poll: CertifiedPoll): string {
   })
   const waiting = poll.electorates.flatMap(({ name, read }) => {
     const text = read.record.reason ?? waitingText(read)
-    return text === undefined ? [] : [`${name}: ${text}`]
+    return text === undefined ? [] : [`${oneLine(name)}: ${text}`]
   })
   return [
     pairs([
@@ -75,8 +75,8 @@ export function pollResultText(poll: CertifiedPoll): string {
   if (sum === undefined)
     throw new OfficeError('not-tallied', electorates.map(({ read }) => whyNoResult(read)).join('; '))
   return [
-    `${name}\n\n${sumText(poll)}\n\n${votesText(sum)}`,
-    ...electorates.map((one) => `${one.name}\n\n${electorateText(one)}`),
+    `${oneLine(name)}\n\n${sumText(poll)}\n\n${votesText(sum)}`,
+    ...electorates.map((one) => `${oneLine(one.name)}\n\n${electorateText(one)}`),
   ].join('\n\n\n')
 }
 
@@ -120,8 +120,10 @@ function resultJson(result: Counts | undefined, paper: PaperTotals | undefined):
 function sumText({ electorates }: CertifiedPoll): string {
   const silent = electorates.filter(({ result }) => result === undefined)
   const missing = [
-    ...silent.map(({ name, read }) => `${name} (${read.record.phase})`),
-    ...electorates.filter(isPaperMissing).map(({ name }) => `the paper ballots of ${name} (not counted yet)`),
+    ...silent.map(({ name, read }) => `${oneLine(name)} (${read.record.phase})`),
+    ...electorates
+      .filter(isPaperMissing)
+      .map(({ name }) => `the paper ballots of ${oneLine(name)} (not counted yet)`),
   ]
   const all = electorates.length
   const counted = silent.length === 0 ? `All ${all}` : `${all - silent.length} of ${all}`

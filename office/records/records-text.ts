@@ -8,7 +8,7 @@ import {
   type ElectionRecords,
 } from '../../client/index.ts'
 import { clockTime, localTime, machineTimeZone } from '../local-time.ts'
-import { isoTime, pairs } from '../text.ts'
+import { isoTime, oneLine, pairs } from '../text.ts'
 import { custodyText } from './custody.ts'
 import { paperText, paperView } from './paper-text.ts'
 
@@ -47,7 +47,7 @@ export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecor
   })
   const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
   return [
-    `${record.draft.name} (${record.draft.uuid}): ${record.phase}`,
+    `${oneLine(record.draft.name)} (${record.draft.uuid}): ${record.phase}`,
     ...(record.paper === undefined ? [] : [paperText(record) ?? '']),
     '',
     `Times are those of ${machineTimeZone()}.`,

@@ -5,7 +5,7 @@ import { type Figures, hasPaperBallots } from '../../client/index.ts'
 import { isNumbers } from '../../election/index.ts'
 import { partsText } from '../counting/parts-text.ts'
 import { resultTable } from '../result-table.ts'
-import { indent } from '../text.ts'
+import { indent, oneLine } from '../text.ts'
 
 type Votes = Pick<Figures, 'questions' | 'result' | 'numbers' | 'paper'>
 
@@ -18,7 +18,7 @@ export function votesText(votes: Votes): string {
       if (!isNumbers(question))
         return resultTable([question], [result[i] ?? []], onPaper && [onPaper[i] ?? []])
       const parts = explainNumbers(question, numbers[i] ?? [], PLAIN_ENGLISH, hasPaperBallots(votes))
-      return `${question.question}\n\n${indent(partsText(parts))}`
+      return `${oneLine(question.question)}\n\n${indent(partsText(parts))}`
     })
     .join('\n\n')
 }

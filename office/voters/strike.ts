@@ -4,6 +4,7 @@
  *
  * If the roll comes from an exchange, registers have tickets, and nobody knows whose credential is whose. Then the trustees open the tickets (`ledger/tickets.ts`).
  */
+
 import { equalBytes, toHex } from '../../base/index.ts'
 import type { CertifiedElection } from '../../client/index.ts'
 import { exchangeIn, groupOf } from '../../election/any/index.ts'
@@ -21,6 +22,7 @@ import { type Desk, slowProgress } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
+import { oneLine } from '../text.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
 import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
 import { listed, type PaperVoter, readPaperVoters } from './paper-voters.ts'
@@ -108,7 +110,7 @@ export function strikePaperVoters(
     const doubts = await checkRegisters(connection, before, registrar, options)
     const named = await bothKinds(connection, before, voters, desk)
     const what = [
-      `${voters.length} voters in ${source} will be struck off the election "${before.record.draft.name}".`,
+      `${voters.length} voters in ${source} will be struck off the election "${oneLine(before.record.draft.name)}".`,
       ...namesText(voters),
       ...(await weightsText(connection, before.record, voters)),
       ...doubts,

@@ -128,6 +128,8 @@ export const LIGHT_ANSWER_BYTES_MAX: number = 4 * 1024 * 1024
 export const LIGHT_TIMEOUT_MS = 60_000
 /** Peers that are asked for the newest head if the first two show an old one: more than the faulty ones of 22 validators. */
 export const LIGHT_PEERS_MAX = 8
+/** Maximum blocks to read for ids that begin with the same 8 digits. By chance, 1 in 2^32 does. */
+export const BLOCKS_WITH_LIKE_IDS_MAX = 16
 /** Newest heads that the store keeps, to compare them with the head of a peer that is behind. */
 export const STORED_HEADS_MAX = 16
 /** Blocks at which the validator set changed that the store keeps, to verify past heads: decades of yearly changes. */

@@ -128,9 +128,20 @@ class DatabaseChainStore implements ChainStore {
   }
 
   async places(id: Uint8Array): Promise<readonly Place[]> {
-    if (id.length !== ID_BYTES) return []
+    return id.length === ID_BYTES ? this.#placesIn(placesOf(id), id) : []
+  }
+
+  async heightsWithId(beginning: Uint8Array, limit: number): Promise<readonly number[]> {
+    assert(beginning.length <= INDEXED_BYTES, 'the index has only the first bytes of an id')
+    const from = keyIn(BUCKET.transaction, beginning)
+    const to = concat(from, new Uint8Array(INDEXED_BYTES + 1).fill(255))
+    const places = await this.#placesIn({ from, to, limit }, beginning)
+    return places.map(({ height }) => height).sort((a, b) => a - b)
+  }
+
+  async #placesIn(range: Range, id: Uint8Array): Promise<readonly Place[]> {
     const places: Place[] = []
-    for await (const [key] of this.#database.entries(placesOf(id))) {
+    for await (const [key] of this.#database.entries(range)) {
       const place = key.subarray(1 + INDEXED_BYTES)
       const height = fromUint64(place.subarray(0, 8))
       const index = fromUint32(place.subarray(8))

@@ -74,6 +74,11 @@ export interface ChainStore {
   block(height: number): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
   /** The possible places of a transaction, hardly ever more than one. The index keeps only a part of each id, so the caller must check them. */
   places(id: Uint8Array): Promise<readonly Place[]>
+  /**
+   * The height of each transaction whose id begins with these bytes (8 at most), in ascending order, for at
+   * most `limit` transactions.
+   */
+  heightsWithId(beginning: Uint8Array, limit: number): Promise<readonly number[]>
   /** The heights of blocks about a subject in ascending order, starting at `from`, at most `limit` of them. */
   heightsOf(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]>
   /** The saved state, in the order of its keys. */

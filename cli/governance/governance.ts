@@ -16,7 +16,7 @@ import { genesisJson, membersText } from '../founding/genesis-text.ts'
 import { MOTION_DIGITS_MIN, SAFE_ID_DIGITS } from '../limits.ts'
 import { addressLines, requireUsableAddresses } from './addresses.ts'
 import { type Council, councilJson, councilText, outcomeText, readCouncil } from './decisions.ts'
-import { noteListed, requireMeant } from './short-id.ts'
+import { requireMeant } from './short-id.ts'
 
 export interface DecideOptions extends NetworkOptions {
   readonly timeout: number
@@ -25,7 +25,6 @@ export interface DecideOptions extends NetworkOptions {
 export async function runGovernanceList(options: NetworkOptions, context: Context): Promise<void> {
   await withNetwork(options, context, async (connection) => {
     const council = await readCouncil(connection)
-    if (options.home !== undefined) await noteListed(options.home, council.read.governance.motions)
     context.say(councilText(council))
     context.end({ ok: true, ...councilJson(council) })
   })
@@ -63,7 +62,7 @@ export async function runGovernanceApprove(
     if (others.length > 0)
       throw new OfficeError('unknown-motion', `the ids of several motions begin with ${id}; give more digits`)
     requireUsableAddresses(found.measure, council.genesis.at(Number.POSITIVE_INFINITY))
-    if (id.length < SAFE_ID_DIGITS) await requireMeant(id, found, options.home!, council, context)
+    if (id.length < SAFE_ID_DIGITS) await requireMeant(id, found, connection.client, council, context)
     else for (const line of addressLines(found.measure)) context.progress(line)
     const unsigned = { kind: 'approval', validator: validator.publicKey, motion: found.id } as const
     const approval = signTransaction(connection.trust.networkId, unsigned, validator.privateKey)

@@ -154,7 +154,8 @@ interface Page {
   readonly upTo: number
 }
 
-async function readHeights(
+/** Asks peers which blocks have acts. */
+export async function readHeights(
   reader: Reader,
   request: { readonly uuid: string; readonly from: number },
   peers: number,

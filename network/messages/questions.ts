@@ -1,5 +1,5 @@
 /** Clients' questions about elections, and the certified answers. */
-import { assert } from '../../base/index.ts'
+import { assert, fromHex, toHex } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { type Message, message } from './message.ts'
@@ -104,6 +104,16 @@ export const PAGE_REQUEST: Message<ActsRequest> = message(
 )
 export const encodeActsRequest: ssz.Encode<ActsRequest> = PAGE_REQUEST.encode
 export const decodeActsRequest: ssz.Decode<ActsRequest> = PAGE_REQUEST.decode
+
+/** Stands for the uuid in a request of `acts`, to ask for the transactions whose ids begin like this one. */
+export function idSubject(id: Uint8Array): string {
+  return `id:${toHex(id.subarray(0, 4))}`
+}
+
+/** Reads the first bytes of an id from {@link idSubject}; undefined for a uuid. */
+export function idInSubject(subject: string): Uint8Array | undefined {
+  return subject.startsWith('id:') ? fromHex(subject.slice(3), 4) : undefined
+}
 export const encodeLeftOutRequest: ssz.Encode<LeftOutRequest> = PAGE_REQUEST.encode
 export const decodeLeftOutRequest: ssz.Decode<LeftOutRequest> = PAGE_REQUEST.decode
 

@@ -15,6 +15,7 @@ import {
   encodeOutcomes,
   encodeReached,
   encodeStatus,
+  idInSubject,
   MAX_ACT_HEIGHTS,
 } from '../../network/index.ts'
 import type { ChainStore, LastSigned } from '../../storage/index.ts'
@@ -96,8 +97,16 @@ function serveChain(dependencies: ResponderDependencies): void {
   })
   transport.handle('acts', async function* (_from, request) {
     const { uuid, from } = accepted(decodeActsRequest(request))
-    yield encodeHeights(await store.heightsOf(subjectOf(uuid), from, MAX_ACT_HEIGHTS))
+    yield encodeHeights(await actHeights(store, uuid, from))
   })
+}
+
+/** Answers a request of `acts`. */
+async function actHeights(store: ChainStore, subject: string, from: number): Promise<readonly number[]> {
+  const beginning = idInSubject(subject)
+  if (beginning === undefined) return store.heightsOf(subjectOf(subject), from, MAX_ACT_HEIGHTS)
+  const heights = await store.heightsWithId(beginning, MAX_ACT_HEIGHTS)
+  return [...new Set(heights)].filter((height) => height >= from)
 }
 
 /** The ids of a request, until it is cancelled. Its place is free then, so no limit would count later reads. */

@@ -70,6 +70,8 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/archive/urn.ts readUrn': 'decodePlacedBallot, decodeTransaction, readRecords',
   'client/records/read.ts readRecords': 'decodeHeights, readOldBlocks, readElection',
   'client/records/read.ts readActs': 'decodeHeights, readOldBlocks, readElection',
+  'client/records/read.ts readHeights': 'decodeHeights',
+  'client/records/motions.ts readMotionsLike': 'readHeights, readOldBlocks, decodeTransaction',
   'client/records/struck-off.ts readStruckOff': 'readActs',
   'client/records/opened.ts readOpened': 'readTransaction, readBallot',
   'client/records/days.ts readDays': 'readBallot, readOldBlocks, decodeTransaction',

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../base/index.ts'
 import type { Client } from '../../client/index.ts'
-import { decodeBlock, governance, type Release } from '../../ledger/index.ts'
+import { decodeBlock, governance, type Release, transactionId } from '../../ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
 import { openStoredChain } from '../../node/chain/migration.ts'
 import { type Logger, NodeError, sleep } from '../../node/index.ts'
@@ -25,6 +25,8 @@ interface Stage {
   readonly network: NodeNetwork
   /** The first height of version 2. */
   readonly from: number
+  /** The id of the motion for it. */
+  readonly motion: Uint8Array
 }
 
 /** Four validators, of whom some have the new release, and a decision for version 2; nobody is there yet. */
@@ -43,7 +45,7 @@ async function aDecidedUpgrade(isNew: readonly boolean[], logger?: Logger): Prom
     assert.equal(await network.submit(index, anApproval(network, nameOf(index), motion)), 'accepted')
   const isDecided = (): boolean => governance(network.running.get(0)!.node.chain.state()).decisions === 1
   await network.runUntil(isDecided, BLOCKS_MS, 'the decision')
-  return { network, from }
+  return { network, from, motion: transactionId(motion) }
 }
 
 /** Lets a node stop as a daemon does when it cannot go on; the code of its reason. */
@@ -129,6 +131,9 @@ describe('an upgrade of the protocol', function () {
     await network.runUntil(() => leastHeight(network) >= height + 3, BLOCKS_MS, 'three blocks with its votes')
     const { transport, ask } = await aClient(network)
     assert.ok((await ask((client) => client.elections())).ok)
+    // The state has dropped the motion, and nodes still find it by the first digits of its id.
+    const alike = await ask((client) => client.motionsLike(stage.motion.with(4, ~stage.motion[4]!), from))
+    assert.deepEqual(alike, { ok: true, value: [stage.motion] })
     await transport.stop()
     await network.stopAll()
     await assertOneChain(stage)

@@ -284,8 +284,11 @@ export async function startPeer(transport: Transport, view: () => View, lies: Li
 /** Returns the heights of the blocks with acts of an election, by searching all blocks. */
 function heightsOf({ blocks }: View, uuid: string): readonly number[] {
   return blocks.flatMap(({ header, transactions }) => {
-    const subjects = subjectsOf(transactions.map((bytes) => unwrap(decodeTransaction(bytes))))
-    return subjects.some((subject) => equalBytes(subject, subjectOf(uuid))) ? [header.height] : []
+    const all = transactions.map((bytes) => unwrap(decodeTransaction(bytes)))
+    const isNamed = uuid.startsWith('id:')
+      ? all.some((one) => `id:${toHex(transactionId(one))}`.startsWith(uuid))
+      : subjectsOf(all).some((subject) => equalBytes(subject, subjectOf(uuid)))
+    return isNamed ? [header.height] : []
   })
 }
 

@@ -16,7 +16,8 @@ import { aPerson, type CommandRun, runCommand } from '../cli/command-line.ts'
 interface Town {
   /** The id of the harmless motion. */
   readonly id: string
-  swap(): void
+  /** Returns the id of the hostile motion. */
+  swap(): string
   approvals(): number
   run(args: readonly string[], terminal?: Terminal): Promise<CommandRun>
 }
@@ -53,6 +54,7 @@ function inTown(use: (town: Town) => Promise<void>): Promise<void> {
       swap: () => {
         while (chain.state.head.height < 11) extend(chain, [])
         extend(chain, [hostile])
+        return toHex(transactionId(hostile))
       },
       approvals: () => governance(chain.state).motions[0]!.approvals.length,
       run: (args, terminal) =>
@@ -62,30 +64,36 @@ function inTown(use: (town: Town) => Promise<void>): Promise<void> {
 }
 
 describe('two motions whose ids begin alike', () => {
-  it('are listed with whole ids, and a script cannot approve the second after the first was listed', () =>
+  it('are listed with whole ids', () =>
+    inTown(async ({ id, run }) => assert.ok((await run(['list'])).stdout.includes(`approve ${id} --home`))))
+
+  it('stop a script that gives the short id, also if its home has never listed the first', () =>
     inTown(async ({ id, swap, approvals, run }) => {
-      const list = await run(['list'])
       swap()
       const refused = await run(['approve', id.slice(0, 8)])
       assert.equal(approvals(), 1)
-      assert.match(refused.stderr, /unknown-motion: .* has listed another motion/)
-      assert.ok(list.stdout.includes(`approve ${id} --home`))
+      assert.match(refused.stderr, /unknown-motion: the chain has had another motion/)
     }))
 
-  it('are not mistaken at a terminal, where a short id shows the measure and needs a yes', () =>
-    inTown(async ({ id, swap, approvals, run }) => {
-      swap()
-      const refused = await run(['approve', id.slice(0, 8)], aPerson(''))
-      assert.equal(approvals(), 1)
-      assert.match(refused.stdout, /puppet 1 takes the place of registrar 1/)
-      await run(['approve', id.slice(0, 8)], aPerson('yes'))
+  it('do not stop an id that is long enough to tell them apart', () =>
+    inTown(async ({ swap, approvals, run }) => {
+      await run(['approve', swap().slice(0, 16)])
       assert.equal(approvals(), 2)
     }))
 
-  it('do not stop a script that gives a short id of the motion that it has listed', () =>
+  it('are not mistaken at a terminal, where a short id shows the measure and needs a yes', () =>
+    inTown(async ({ swap, approvals, run }) => {
+      const id = swap()
+      const refused = await run(['approve', id.slice(0, 16)], aPerson(''))
+      assert.equal(approvals(), 1)
+      assert.match(refused.stdout, /puppet 1 takes the place of registrar 1/)
+      await run(['approve', id.slice(0, 16)], aPerson('yes'))
+      assert.equal(approvals(), 2)
+    }))
+
+  it('do not stop a script that gives a short id while there is only one motion', () =>
     inTown(async ({ id, approvals, run }) => {
-      await run(['list'])
-      const approved = await run(['approve', id.slice(0, 12)])
+      const approved = await run(['approve', id.slice(0, 8)])
       assert.equal(approvals(), 2)
       assert.match(approved.stderr, /give the whole id/)
     }))

@@ -57,6 +57,14 @@ describe('the chain store', () => {
     assert.deepEqual(await store.places(other), [{ height: 1, index: 1 }])
   })
 
+  it('names the heights of transactions by the first bytes of their ids', async () => {
+    const store = await openChainStore(memoryDatabase(), NETWORK)
+    const ids = [id(1).with(4, 255).with(5, 255), id(1).with(3, 9), id(1).with(4, 0)]
+    for (const [i, one] of ids.entries()) await store.append(aHeight(i + 1, { transactionIds: [one] }))
+    assert.deepEqual(await store.heightsWithId(id(1).subarray(0, 4), 10), [1, 3])
+    assert.deepEqual(await store.heightsWithId(id(1).subarray(0, 4), 1), [3])
+  })
+
   it('names the heights of blocks about a subject, in order and in pieces', async () => {
     const store = await openChainStore(memoryDatabase(), NETWORK)
     for (const [index, subjects] of [[id(1), id(2)], [], [id(1)], [id(2)], [id(1)]].entries())

@@ -1,0 +1,34 @@
+/**
+ * Finds motions by the first digits of their ids, also those that the state has dropped. Peers name the
+ * blocks, and the blocks are certified. So one honest peer reveals a motion, and no peer can make one up.
+ */
+import { decodeTransaction, isEncodedBallot, transactionId } from '../../ledger/index.ts'
+import { idSubject } from '../../network/index.ts'
+import { readOldBlocks } from '../blocks.ts'
+import { errorOf } from '../error.ts'
+import { BLOCKS_WITH_LIKE_IDS_MAX, LIGHT_PEERS_MAX } from '../limits.ts'
+import type { Reader } from '../reads.ts'
+import { readHeights } from './read.ts'
+
+/** Returns the ids of all motions up to a height that begin with the same 8 digits as `id`. */
+export async function readMotionsLike(
+  reader: Reader,
+  id: Uint8Array,
+  upTo: number,
+): Promise<readonly Uint8Array[]> {
+  const subject = idSubject(id)
+  const { named } = await readHeights(reader, { uuid: subject, from: 1 }, LIGHT_PEERS_MAX)
+  if (named.size > BLOCKS_WITH_LIKE_IDS_MAX)
+    throw errorOf({
+      code: 'records-incomplete',
+      detail: `peers name ${named.size} blocks with ids that begin alike, too many to check; give the whole id`,
+    })
+  const ids: Uint8Array[] = []
+  for (const from of [...named.keys()].filter((height) => height <= upTo))
+    for await (const { transactions } of readOldBlocks(reader, { from, count: 1 }))
+      for (const bytes of transactions) {
+        const decoded = isEncodedBallot(bytes) ? undefined : decodeTransaction(bytes)
+        if (decoded?.ok && decoded.value.kind === 'motion') ids.push(transactionId(decoded.value))
+      }
+  return ids.filter((one) => idSubject(one) === subject)
+}

@@ -30,14 +30,19 @@ export async function askWithExchanges(reader: Reader, uuid: string): Promise<Ce
   return exchanges.length === 0 ? read : { ...read, exchanges }
 }
 
+/** The next step of an open batch of tickets, and the trustees that it needs. */
+export interface TicketStep extends MissingDecryptions {
+  readonly step: 'shuffle' | 'decrypt'
+}
+
 /**
- * The trustees that can take the next step of an open batch, by place. An exchange has the trustees of its
+ * The next step of each open batch, with trustees by place. An exchange has the trustees of its
  * election, but its ceremony can have left out others. So without that ceremony, members are only counted.
  */
-export function missingForTickets({ record, ceremony, exchanges }: ElectionWithCeremony): MissingDecryptions {
+export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremony): readonly TicketStep[] {
   const { draft, phase, tickets } = record
   const open = phase === 'sorting' ? (tickets?.open ?? []) : []
-  const all = open.map((batch) => {
+  return open.map((batch) => {
     const known = exchanges?.find(({ number }) => number === batch.exchange)?.ceremony
     const missing = (given: readonly { readonly owner: number }[]): MissingDecryptions => {
       if (known !== undefined) return missingDecryptions({ draft, decryptions: given }, known)
@@ -47,8 +52,15 @@ export function missingForTickets({ record, ceremony, exchanges }: ElectionWithC
       return { mandatory, members: [], needed: Math.max(0, needed - (given.length - byMandatory.length)) }
     }
     const shufflers = missing(batch.shuffles)
-    return shufflers.mandatory.length + shufflers.needed > 0 ? shufflers : missing(batch.decryptions)
+    return shufflers.mandatory.length + shufflers.needed > 0
+      ? { step: 'shuffle', ...shufflers }
+      : { step: 'decrypt', ...missing(batch.decryptions) }
   })
+}
+
+/** The trustees that any open batch waits for. `needed` is the most that one batch needs. */
+export function missingForTickets(election: ElectionWithCeremony): MissingDecryptions {
+  const all = ticketSteps(election)
   const distinct = (places: readonly number[]): readonly number[] =>
     [...new Set(places)].sort((a, b) => a - b)
   return {

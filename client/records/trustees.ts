@@ -23,9 +23,9 @@ import { keyHolder, type Offices } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
 import { isoTime } from '../time.ts'
 import type { ElectionWithCeremony } from '../types.ts'
-import { missingForTickets } from './awaited.ts'
+import { missingForTickets, type TicketStep, ticketSteps } from './awaited.ts'
 
-export { awaitedExchanges, missingForTickets } from './awaited.ts'
+export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited.ts'
 
 /** Names that a sentence lists. Further names are only counted. */
 const NAMED = 8
@@ -205,14 +205,20 @@ export function waitingText(election: ElectionWithCeremony): string | undefined 
 }
 
 function ticketsText(election: ElectionWithCeremony): string {
-  const { mandatory, members, needed } = missingForTickets(election)
   const count = election.record.tickets?.waiting
   const text = `waits for the trustees to open the tickets of voters who voted on paper: ${count}`
+  return [text, ...new Set(ticketSteps(election).map((step) => ticketStepText(election, step)))].join('; ')
+}
+
+function ticketStepText(
+  election: ElectionWithCeremony,
+  { step, mandatory, members, needed }: TicketStep,
+): string {
   const next: string[] = []
   if (mandatory.length > 0) next.push(`${namesText(election, mandatory)} (mandatory)`)
   if (members.length > 0) next.push(`${needed} of: ${namesText(election, members)}`)
   else if (needed > 0) next.push(`${needed} of the trustees that are not mandatory`)
-  return next.length === 0 ? text : `${text}; the next step needs ${next.join(', and ')}`
+  return `to ${step} a batch, it needs ${next.join(', and ')}`
 }
 
 function decryptingText(election: ElectionWithCeremony): string {

@@ -7,9 +7,9 @@ import {
   custodyOf,
   keyHolder,
   lacksPaperVotes,
-  missingForTickets,
   readDescription,
   recordFigures,
+  ticketSteps,
   trusteeViews,
 } from '../../client/index.ts'
 import { exchangeIn } from '../../election/any/index.ts'
@@ -136,11 +136,18 @@ function awaitedOf({ texts, format, custody }: Words, { read, genesis }: Electio
   if (turn !== 0) {
     const name = format.all(names([placeOfOwner(draft, ceremony, turn)]))
     lines.push(texts.awaitsShuffle(name, format.time(deadline)))
-  } else if (phase === 'decrypting' || phase === 'sorting') {
-    const { mandatory, members, needed } =
-      phase === 'sorting' ? missingForTickets(read) : missingDecryptions(record, ceremony)
+  } else if (phase === 'decrypting') {
+    const { mandatory, members, needed } = missingDecryptions(record, ceremony)
     if (mandatory.length > 0) lines.push(texts.awaitsMandatory(format.all(names(mandatory))))
     if (members.length > 0) lines.push(texts.awaitsMembers(format.number(needed), format.all(names(members))))
+  }
+  for (const { step, mandatory, members, needed } of ticketSteps(read)) {
+    const line = [
+      texts.awaitsTickets[step],
+      ...(mandatory.length > 0 ? [texts.needsAll(format.all(names(mandatory)))] : []),
+      ...(members.length > 0 ? [texts.needsSome(format.number(needed), format.all(names(members)))] : []),
+    ].join(' ')
+    if (!lines.includes(line)) lines.push(line)
   }
   const isOver = phase === 'decrypting' || phase === 'tallied'
   if (isOver && (paper?.struck ?? 0) > 0 && agreedTotals(record) === undefined)

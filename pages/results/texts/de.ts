@@ -85,6 +85,17 @@ export const TEXTS: Texts = {
     `So viele Treuhänder müssen noch entschlüsseln: ${needed}, von: ${names}.`,
   awaitsShuffle: (name, until) =>
     `Bis ${until} muss die Stimmzettel mischen: ${name}. Sonst ist der nächste Treuhänder an der Reihe.`,
+  awaitsTickets: {
+    shuffle:
+      'Die Treuhänder müssen einen Stapel verschlüsselter Einträge von Wählern mischen, ' +
+      'die auf Papier abgestimmt haben.',
+    decrypt:
+      'Die Treuhänder müssen einen Stapel gemischter Einträge von Wählern entschlüsseln, ' +
+      'die auf Papier abgestimmt haben.',
+  },
+  needsAll: (names) => `Dieser Schritt geht nicht ohne: ${names}.`,
+  needsSome: (needed, names) =>
+    `So viele Treuhänder fehlen für diesen Schritt noch: ${needed}, von: ${names}.`,
   awaitsPaper: (needed) =>
     `Die Stimmzettel auf Papier sind noch nicht ausgezählt, oder es sind sich noch nicht ${needed} Registerstellen über die Zahlen einig.`,
 

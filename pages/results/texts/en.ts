@@ -52,6 +52,12 @@ export const TEXTS = {
     `Of these trustees, ${needed} more must decrypt: ${names}.`,
   awaitsShuffle: (name: string, until: string) =>
     `${name} must shuffle the ballots by ${until}. Otherwise, the next trustee takes its turn.`,
+  awaitsTickets: {
+    shuffle: 'Trustees must shuffle a batch of encrypted entries of voters who voted on paper.',
+    decrypt: 'Trustees must decrypt a batch of shuffled entries of voters who voted on paper.',
+  },
+  needsAll: (names: string) => `This step needs ${names}.`,
+  needsSome: (needed: string, names: string) => `This step needs ${needed} more of these trustees: ${names}.`,
   awaitsPaper: (needed: string) =>
     `The paper ballots are not counted yet, or fewer than ${needed} registrars agree on the count.`,
 

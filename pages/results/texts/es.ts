@@ -84,6 +84,13 @@ export const TEXTS: Texts = {
     `Número de custodios que todavía tienen que descifrar: ${needed}, de entre: ${names}.`,
   awaitsShuffle: (name, until) =>
     `Antes de ${until} tiene que mezclar las papeletas: ${name}. Si no, le toca al siguiente custodio.`,
+  awaitsTickets: {
+    shuffle: 'Los custodios tienen que mezclar un lote de entradas cifradas de quienes votaron en papel.',
+    decrypt: 'Los custodios tienen que descifrar un lote de entradas mezcladas de quienes votaron en papel.',
+  },
+  needsAll: (names) => `Este paso no puede darse sin: ${names}.`,
+  needsSome: (needed, names) =>
+    `Número de custodios que faltan para este paso: ${needed}, de entre: ${names}.`,
   awaitsPaper: (needed) =>
     `Las papeletas de papel todavía no están contadas, o menos de ${needed} responsables de la lista están de acuerdo en el recuento.`,
 

@@ -84,6 +84,15 @@ export const TEXTS: Texts = {
     `Nombre de dépositaires qui doivent encore déchiffrer : ${needed}, parmi : ${names}.`,
   awaitsShuffle: (name, until) =>
     `Doit mélanger les bulletins avant ${until} : ${name}. Sinon, c’est le tour du dépositaire suivant.`,
+  awaitsTickets: {
+    shuffle:
+      'Les dépositaires doivent mélanger un lot d’entrées chiffrées d’électeurs qui ont voté sur papier.',
+    decrypt:
+      'Les dépositaires doivent déchiffrer un lot d’entrées mélangées d’électeurs qui ont voté sur papier.',
+  },
+  needsAll: (names) => `Cette étape ne peut pas se faire sans : ${names}.`,
+  needsSome: (needed, names) =>
+    `Nombre de dépositaires encore nécessaires à cette étape : ${needed}, parmi : ${names}.`,
   awaitsPaper: (needed) =>
     `Les bulletins papier ne sont pas encore comptés, ou moins de ${needed} responsables de la liste sont d’accord sur le compte.`,
 

@@ -78,6 +78,12 @@ export const TEXTS: Texts = {
   awaitsMembers: (needed, names) => `次の管理者のうち、あと${needed}の復号が必要です：${names}`,
   awaitsShuffle: (name, until) =>
     `次の管理者が${until}までに投票用紙を混ぜます：${name}。間に合わなければ、次の管理者の番になります。`,
+  awaitsTickets: {
+    shuffle: '管理者は、紙で投票した有権者の暗号化された項目を1組、混ぜる必要があります。',
+    decrypt: '管理者は、紙で投票した有権者の混ぜた項目を1組、復号する必要があります。',
+  },
+  needsAll: (names) => `この作業には次の管理者が欠かせません：${names}。`,
+  needsSome: (needed, names) => `この作業には、次の管理者のうち、あと${needed}が必要です：${names}。`,
   awaitsPaper: (needed) =>
     `紙の投票用紙の集計が終わっていないか、集計に同意した名簿担当が${needed}に達していません。`,
 

@@ -72,6 +72,22 @@ describe('an election that waits for tickets', () => {
     openTickets(chain)
     assert.match(told()[0]!, /^1 voter is struck off/)
   })
+
+  it('says for each batch whether it is shuffled or decrypted next, and how many trustees that needs', () => {
+    const chain = anExchangedElection({ voters: 4 })
+    openElection(chain)
+    nameTickets(chain, [0])
+    closeElection(chain, ELECTION)
+    const [before, ceremony] = [recordOf(chain, ELECTION), electionCeremony(chain.state, ELECTION)!]
+    const fresh = before.tickets!.open[0]!
+    const shuffles = [1, 2].map((owner) => ({ owner, transaction: new Uint8Array(32) }))
+    const later = { ...fresh, shuffles, decryptions: [{ owner: 1, factors: new Uint8Array(32) }] }
+    const record = { ...before, tickets: { ...before.tickets!, open: [fresh, later] } }
+    assert.match(
+      waitingText({ record, ceremony, exchanges: [{ number: fresh.exchange, ceremony }] })!,
+      /; to shuffle a batch, it needs 2 of: trustee 1, .*; to decrypt a batch, it needs 1 of: trustee 2, /,
+    )
+  })
 })
 
 describe('voters on paper without their credentials', () => {

@@ -76,7 +76,9 @@ async function reportOne(uuid: string, file: string, network: Connection, contex
   const { read, acts } = chain.records
   const outcome = problem === undefined ? 'every check passed' : 'a check that FAILED'
   context.say(
-    `${file}: the report of ${oneLine(read.record.draft.name)}, with ${acts.length} acts${summary === undefined ? '' : ` and ${outcome}`}. It is a single file; open or print it in any browser.`,
+    `${file}: the report of ${oneLine(read.record.draft.name)}, with ${acts.length} acts` +
+      `${summary === undefined ? '' : ` and ${outcome}`}. ` +
+      'It is a single file; open or print it in any browser.',
   )
   const audit = summary && { audit: summary }
   context.end({ ...recordsJson(chain.records), ok: problem === undefined, report: file, ...audit })
@@ -91,7 +93,9 @@ async function reportAll(
 ): Promise<void> {
   const { problem } = await reportPoll(poll, file, network, context)
   context.say(
-    `${file}: the report of ${oneLine(poll.name)}, with the sum of ${poll.electorates.length} electorates${problem === undefined ? '' : ' and a check that FAILED'}. For all acts in one of them: psephos records UUID --html FILE`,
+    `${file}: the report of ${oneLine(poll.name)}, with the sum of ${poll.electorates.length} ` +
+      `electorates${problem === undefined ? '' : ' and a check that FAILED'}. ` +
+      'For all acts in one of them: psephos records UUID --html FILE',
   )
   context.end({ ok: problem === undefined, poll: poll.id, name: poll.name, report: file })
   if (problem !== undefined) throw auditFailure(problem)

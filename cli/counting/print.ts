@@ -11,7 +11,8 @@ export async function runPrint(file: string, options: PrintOptions, context: Con
       ? files[0]
       : `${files[0]} to ${files.at(-1)} (up to ${BALLOTS_IN_FILE_MAX} ballots each)`
   context.say(
-    `${where}: ${count(ballots.length, 'ballot')} for "${oneLine(question)}", each on a page of its own. Open the files in a browser and print them; the first page says how to count.`,
+    `${where}: ${count(ballots.length, 'ballot')} for "${oneLine(question)}", each on a page of its own. ` +
+      'Open the files in a browser and print them; the first page says how to count.',
   )
   context.end({ ok: true, election: uuid, question, ballots: ballots.length, files })
 }

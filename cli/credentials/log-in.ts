@@ -290,7 +290,8 @@ async function sayWhatNow(
     )
   const state = isSure ? 'You have enrolled' : 'A desk has refused your entry, so you may not be enrolled'
   context.say(
-    `${state} for ${oneLine(draft.name)}. ${desks === 1 ? 'One desk has' : `${desks} desks have`} stored your entry.`,
+    `${state} for ${oneLine(draft.name)}. ` +
+      `${desks === 1 ? 'One desk has' : `${desks} desks have`} stored your entry.`,
     '',
     `${out}  PRIVATE: your credential. You need it to vote. Keep it secret. It cannot be replaced after ${localTime(closesAt)}.`,
     `${enrolmentPath(out)}  the receipts, in case you are missing on the roll`,

@@ -4,6 +4,7 @@ import { chosenIn, methodOf, type QuestionMethod, shownQuestion } from '../../cl
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../election/index.ts'
 import { ruleText } from '../../office/drafts/preview.ts'
 import { OfficeError } from '../../office/error.ts'
+import { tieLines } from '../../office/records/ties.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context, Terminal } from '../context.ts'
 import { type Choice, isBlank, readCandidates, readChoice, readGrade, readRanking } from './typed-answers.ts'
@@ -18,9 +19,8 @@ export async function askAnswers(
 ): Promise<readonly Choice[]> {
   const answers: Choice[] = []
   for (const [i, question] of questions.entries()) {
-    context.progress(
-      `\n${questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''}${oneLine(question.question)}`,
-    )
+    const place = questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''
+    context.progress(`\n${place}${oneLine(question.question)}`)
     answers.push(await askOne(question, terminal, context))
   }
   context.progress('\nYour vote:')
@@ -55,6 +55,7 @@ function askNumbers(question: NumbersQuestion, terminal: Terminal, context: Prog
   const { answers } = question
   const method = methodOf(shownQuestion(question))
   context.progress(`  (${ruleText(question)})`)
+  for (const line of tieLines(question)) context.progress(line)
   const orBlank = method?.isBlankAllowed ? '; or type blank' : ''
   if (method?.numbers === 'ranking') {
     showAnswers(answers, context)

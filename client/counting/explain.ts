@@ -1,5 +1,11 @@
 /** Explains a count in sentences, tables and pictures, in any language: who wins, why, and how ties were decided. */
-import { exchangeIn, type NumbersQuestion, statedMethod } from '../../election/any/index.ts'
+import {
+  type AnyQuestion,
+  exchangeIn,
+  isNumbers,
+  type NumbersQuestion,
+  statedMethod,
+} from '../../election/any/index.ts'
 import type { Tie } from '../../election/counting/index.ts'
 import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
 import { type CountPart, type TextPart, textPart } from './parts.ts'
@@ -28,6 +34,18 @@ export function methodText(question: NumbersQuestion, { texts, number }: CountWo
   if (exchangeIn([question]) !== undefined) return texts.exchange
   const stated = statedMethod(question)
   return stated && texts.method(texts.methods[stated.method], number(stated.settings.seats ?? 1))
+}
+
+/** Says how ties will be decided. Empty if the question is not counted by a method that is known here. */
+export function tieRules(question: AnyQuestion, { texts, name, all }: CountWords): readonly string[] {
+  const stated = isNumbers(question) ? statedMethod(question) : undefined
+  if (stated === undefined) return []
+  const { method, settings } = stated
+  const { listed, given, rounds } = texts.tieRules
+  const order = settings.tieOrder?.map((answer) => name(question.answers.flat()[answer]!))
+  const hasRounds = method === 'stv' || method === 'instant-runoff'
+  const looksBack = method === 'scottish-stv' || (hasRounds && settings.looksBack === true)
+  return [order === undefined ? listed : given(all(order)), ...(looksBack ? [rounds] : [])]
 }
 
 /**

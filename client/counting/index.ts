@@ -1,6 +1,6 @@
 /** Counts rankings and grades by the method of their question, and explains the result in any language. Pages load it only if an election needs it. */
 export { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
-export { explainCount, explainNumbers, methodText } from './explain.ts'
+export { explainCount, explainNumbers, methodText, tieRules } from './explain.ts'
 export type { CountPart, PicturePart, TablePart } from './parts.ts'
 export * from './result-rows.ts'
 export { COUNT_TEXTS, type CountTexts, type CountWords, PLAIN_ENGLISH } from './texts.ts'

@@ -66,6 +66,11 @@ export const COUNT_TEXTS = {
     exclusion: (tied: string, chosen: string, rule: string) =>
       `Tie between ${tied}: ${chosen} dropped out, by ${rule}.`,
   },
+  tieRules: {
+    listed: 'In a tie, the answer that is listed first wins.',
+    given: (order: string) => `In a tie, the answer that comes first in this order wins: ${order}.`,
+    rounds: 'The votes in earlier rounds are compared before this rule is used.',
+  },
   orderOfAnswers: 'the order of the answers',
   givenOrder: 'the order that was given for ties',
   votesInRound: (round: string) => `the votes in round ${round}`,

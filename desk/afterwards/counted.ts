@@ -13,7 +13,21 @@ export async function explained(texts: Texts, figures: Figures): Promise<Explain
   const { questions, numbers = [] } = figures
   const found = new Map<number, readonly CountPart[]>()
   if (!questions.some(isNumbers)) return found
-  const words: CountWords = {
+  const words = await countWords(texts)
+  for (const [i, question] of questions.entries())
+    if (isNumbers(question))
+      found.set(i, explainNumbers(question, numbers[i] ?? [], words, hasPaperBallots(figures)))
+  return found
+}
+
+/** The sentences that say who wins, or why that is open. */
+export function winnerLines(parts: readonly CountPart[]): readonly string[] {
+  return parts.flatMap((part) => (part.kind === 'text' && part.isResult === true ? part.lines : []))
+}
+
+/** The texts of counts in the desk's language. */
+export async function countWords(texts: Texts): Promise<CountWords> {
+  return {
     texts: await countTexts(texts.tag),
     number: (value, places = 0) =>
       new Intl.NumberFormat(texts.tag, {
@@ -26,13 +40,4 @@ export async function explained(texts: Texts, figures: Figures): Promise<Explain
     name: (name) => name,
     all: (names) => namesText(texts, names),
   }
-  for (const [i, question] of questions.entries())
-    if (isNumbers(question))
-      found.set(i, explainNumbers(question, numbers[i] ?? [], words, hasPaperBallots(figures)))
-  return found
-}
-
-/** The sentences that say who wins, or why that is open. */
-export function winnerLines(parts: readonly CountPart[]): readonly string[] {
-  return parts.flatMap((part) => (part.kind === 'text' && part.isResult === true ? part.lines : []))
 }

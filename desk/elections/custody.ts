@@ -1,14 +1,34 @@
-/** Tells administrators and registrars who can decrypt, before they publish a draft or sign its list of voters. */
+/**
+ * Tells administrators and registrars who can decrypt and how ties are decided, before they publish a draft
+ * or sign its list of voters.
+ */
+
+import { tieRules } from '../../client/counting/index.ts'
 import { custodyOf, type Drafted } from '../../client/index.ts'
+import { type AnyQuestion, isNumbers } from '../../election/index.ts'
 import { foundersOf } from '../../office/names.ts'
-import { custodyHtml } from '../../office/report/custody.ts'
-import { type Html, html } from '../../office/report/html.ts'
+import { custodyHtml, lineHtml } from '../../office/report/custody.ts'
+import { foreign, type Html, html, visible } from '../../office/report/html.ts'
 import { custodyTexts, custodyWords } from '../../pages/index.ts'
+import { countWords } from '../afterwards/counted.ts'
 import type { Visit } from '../page.ts'
 
 /** Formats the sentences under a heading. Without an answer of the network, only its founders count as its trustees. */
-export async function custodySection({ texts: { tag }, town }: Visit, election: Drafted): Promise<Html> {
+export async function custodySection(visit: Visit, election: Drafted): Promise<Html> {
+  const { town } = visit
+  const { tag } = visit.texts
   const offices = (await town!.offices()).value ?? foundersOf(town!.trust)
   const texts = await custodyTexts(tag)
-  return html`<h2>${texts.title}</h2>${custodyHtml(custodyOf(election, offices), custodyWords(tag, texts))}`
+  return html`<h2>${texts.title}</h2>${custodyHtml(custodyOf(election, offices), custodyWords(tag, texts))}
+${await tiesHtml(visit, election.record.draft.questions)}`
+}
+
+async function tiesHtml({ texts }: Visit, questions: readonly AnyQuestion[]): Promise<readonly Html[]> {
+  if (!questions.some(isNumbers)) return []
+  // The marks keep each answer's direction of writing, so that it cannot move the others.
+  const words = { ...(await countWords(texts)), name: (name: string) => `\u2068${visible(name)}\u2069` }
+  return questions.flatMap((question) => {
+    const rules = tieRules(question, words).map((rule) => html`<p>${lineHtml(rule)}</p>`)
+    return rules.length === 0 ? [] : [html`<h2>${foreign(question.question)}</h2>${rules}`]
+  })
 }

@@ -5,6 +5,7 @@ import type { Method } from '../../election/counting/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../election/index.ts'
 import type { ElectionDraft } from '../../ledger/index.ts'
 import { localTimeText } from '../local-time.ts'
+import { tieLines } from '../records/ties.ts'
 import { oneLine } from '../text.ts'
 
 /** Returns lines with all texts, rules and times of a draft. Times are those of the clocks in the zone. */
@@ -25,7 +26,11 @@ export function draftPreview(draft: ElectionDraft, timeZone: string): readonly s
 }
 
 function questionPreview(question: AnyQuestion, number: string): readonly string[] {
-  return [`${number}${oneLine(question.question)}  (${ruleText(question)})`, ...answerLines(question)]
+  return [
+    `${number}${oneLine(question.question)}  (${ruleText(question)})`,
+    ...answerLines(question),
+    ...tieLines(question),
+  ]
 }
 
 /** A line for each answer. The candidates of a list stand below it. */
@@ -71,7 +76,8 @@ function notesOn(questions: readonly AnyQuestion[]): readonly string[] {
   return questions.some(isNumbers)
     ? [
         '',
-        'After the election, everybody can see each ranking and each grade, without the voter. So a voter can be asked for an unusual one as a proof. Ties go to the answer that stands first, unless the draft says otherwise.',
+        'After the election, everybody can see each ranking and each grade, without the voter. ' +
+          'So a voter can be asked for an unusual one as a proof.',
         'If people also vote on paper, psephos names no winners by itself: ' +
           'their rankings and grades must be counted together with the electronic ones.',
       ]

@@ -1,4 +1,5 @@
 /** Describes one election as a quorum certified it, as text and as JSON, with the parties that it waits for. */
+
 import { toHex } from '../../base/index.ts'
 import { explainNumbers, PLAIN_ENGLISH } from '../../client/counting/index.ts'
 import { custodyLines, holderText } from '../../client/custody/index.ts'
@@ -26,6 +27,7 @@ import { localTime } from '../local-time.ts'
 import { namesOf } from '../names.ts'
 import { count, indent, isoTime, oneLine, pairs, table, toIntegers } from '../text.ts'
 import { paperText, paperView } from './paper-text.ts'
+import { tieLines } from './ties.ts'
 import { countsJson } from './votes-text.ts'
 
 export function turnout(record: ElectionRecord): string {
@@ -139,6 +141,7 @@ export function electionText(
       `\n${i + 1}. ${oneLine(question.question)} (${ruleText(question)})`,
       ...answerLines(question),
       ...winners[i]!.map((line) => `   ${oneLine(line)}`),
+      ...tieLines(question),
     ].join('\n'),
   )
   const people = table([['trustee', 'role', 'what it has published'], ...trustees])

@@ -1,4 +1,5 @@
 /** Polls over several electorates: reads them, and describes each electorate and the sum. */
+
 import { assert } from '../../base/index.ts'
 import type { CertifiedGenesis, CertifiedPoll, Client, Electorate } from '../../client/index.ts'
 import { isPaperMissing, pollFigures, recordFigures, waitingText } from '../../client/index.ts'
@@ -11,6 +12,7 @@ import { localTime } from '../local-time.ts'
 import { oneLine, pairs, table, toIntegers } from '../text.ts'
 import { electionJson, turnout, whyNoResult } from './election-text.ts'
 import { paperText } from './paper-text.ts'
+import { tiesText } from './ties.ts'
 import { countsJson, votesText } from './votes-text.ts'
 
 /** Reads the poll of this id; undefined if the id is the uuid of an election, which can look like a poll's. */
@@ -38,7 +40,8 @@ export function pollsAmong(
 }
 
 export function pollText(poll: CertifiedPoll): string {
-  const { opensAt, closesAt } = draftOf(poll)
+  const { opensAt, closesAt, questions } = draftOf(poll)
+  const ties = tiesText(questions)
   const rows = poll.electorates.map(({ name, read: { record } }) => {
     return [name, record.draft.uuid, record.phase, record.roll?.voters ?? 0, record.voted]
   })
@@ -55,6 +58,7 @@ export function pollText(poll: CertifiedPoll): string {
     ]),
     table([['electorate', 'uuid', 'phase', 'voters', 'voted'], ...rows]),
     ...(waiting.length > 0 ? [waiting.join('\n')] : []),
+    ...(ties.length > 0 ? [ties.join('\n')] : []),
   ].join('\n\n')
 }
 

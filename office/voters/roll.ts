@@ -1,6 +1,7 @@
 /**
  * Rolls: registrars check the public credentials of an election, publish them on the chain, and co-sign them.
  */
+
 import { equalBytes, toHex } from '../../base/index.ts'
 import { type Custody, custodyOf } from '../../client/index.ts'
 import { exchangeIn } from '../../election/any/index.ts'
@@ -24,6 +25,7 @@ import { namesOf } from '../names.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../network.ts'
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
 import { showBeforeSigning } from '../records/custody.ts'
+import { tiesText } from '../records/ties.ts'
 import { lookUntil, send } from '../transact.ts'
 import {
   type Comparison,
@@ -165,8 +167,8 @@ export async function signRollFile(
 }
 
 /**
- * Before a registrar signs a roll, shows who can decrypt, and compares it with the exchanges. Returns whether
- * it did.
+ * Before a registrar signs a roll, shows how ties are decided and who can decrypt. Then compares the roll
+ * with the exchanges, and returns whether it did.
  */
 async function requireRight(
   { client }: Connection,
@@ -175,9 +177,11 @@ async function requireRight(
   options: SigningOptions & WithList,
   desk: Desk,
 ): Promise<boolean> {
+  const { record } = orFail(await client.election(uuid))
+  for (const line of tiesText(record.draft.questions)) desk.progress(line)
   await showBeforeSigning(orFail(await client.custody(uuid)), desk)
   if (options.despiteExchange === true) {
-    requireOwnTickets(orFail(await client.election(uuid)).record, roll)
+    requireOwnTickets(record, roll)
     desk.warn('this roll is not compared with the exchanges of the election, as you asked')
     return false
   }
@@ -327,6 +331,7 @@ export async function checkRoll(file: string, options: RollCheckOptions, desk: D
         'roll-differs',
         `election ${uuid} has accepted another roll, of ${record.roll.voters} voters, with hash ${toHex(record.roll.hash)}`,
       )
+    for (const line of tiesText(record.draft.questions)) desk.progress(line)
     const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, given, desk)
     const comparison = await compare({ client, record })
     const isPublished = standing !== undefined

@@ -110,7 +110,8 @@ export function strikePaperVoters(
     const doubts = await checkRegisters(connection, before, registrar, options)
     const named = await bothKinds(connection, before, voters, desk)
     const what = [
-      `${voters.length} voters in ${source} will be struck off the election "${oneLine(before.record.draft.name)}".`,
+      `${voters.length} voters in ${source} will be struck off the election ` +
+        `"${oneLine(before.record.draft.name)}".`,
       ...namesText(voters),
       ...(await weightsText(connection, before.record, voters)),
       ...doubts,

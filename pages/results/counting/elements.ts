@@ -6,6 +6,7 @@ import {
   methodText,
   type PicturePart,
   type TablePart,
+  tieRules,
 } from '../../../client/counting/index.ts'
 import { exchangeIn, type NumbersQuestion } from '../../../election/any/index.ts'
 import { type Attributes, element } from '../../parts/element.ts'
@@ -38,7 +39,10 @@ export function countElements({
   const names = new Intl.ListFormat(locale)
   const all = (some: readonly string[]): string => names.format(some)
   const counting = { texts, number, name: translated, all }
-  if (ballots === undefined) return [element('p', {}, methodText(question, counting) ?? texts.noMethod)]
+  if (ballots === undefined) {
+    const lines = [methodText(question, counting) ?? texts.noMethod, ...tieRules(question, counting)]
+    return lines.map((line) => element('p', {}, line))
+  }
   const parts = explainNumbers(question, ballots, counting, hasPaper)
   return [
     ...parts.flatMap((part) => partElements(part, texts)),
@@ -51,8 +55,13 @@ export function countElements({
 /** A name as it was voted on, after its translation if there is one. Marks keep its direction of writing. */
 function translated(name: string): string {
   const translation = translationOf(name)?.text
-  if (translation !== undefined) return `\u2068${translation}\u2069 (\u2068${name}\u2069)`
-  return /^\d+$/.test(name) ? name : `\u2068${name}\u2069`
+  if (translation !== undefined) return `${isolated(translation)} (${isolated(name)})`
+  return /^\d+$/.test(name) ? name : isolated(name)
+}
+
+/** Drops a text's own marks of direction, with which it could change the order of the names after it. */
+function isolated(text: string): string {
+  return `\u2068${text.replace(/[\u202a-\u202e\u2066-\u2069]/g, '').replace(/[\n\x85\u2029]/g, ' ')}\u2069`
 }
 
 function partElements(part: CountPart, texts: CountTexts): readonly HTMLElement[] {

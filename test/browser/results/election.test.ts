@@ -71,6 +71,14 @@ describe('the observers’ pages of an election', function () {
     assert.match(road, /North\s+is being prepared\s+South\s+is being prepared/)
   })
 
+  it('say before the count in which order answers win ties', async () => {
+    const questions = [{ question: 'Who?', answers: ['A', 'B'], method: 'schulze', tieOrder: ['B', 'A'] }]
+    const uuid = await draft(town, { ...DRAFT, questions, opensAt: '+1h', closesAt: '+2h' })
+    await page.goto('about:blank')
+    await page.goto(`${town.pages[0]}results.html#${uuid}`)
+    await page.getByText(/first in this order wins: .B. and .A.\./).waitFor({ timeout: 60_000 })
+  })
+
   /** Has two people vote at home, and strikes off two who voted on paper, one of them the same. Returns false if the time was too short. */
   async function isVoted({ uuid, credentials }: Prepared): Promise<boolean> {
     const open = await textOf(`#${uuid}`, 'Town vote', 'election-open')

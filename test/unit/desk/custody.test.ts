@@ -1,6 +1,10 @@
 /** The sentences that say who can decrypt, as the desk writes them. */
+
 import { strict as assert } from 'node:assert'
 import { certifiedGenesis, custodyOf } from '../../../client/index.ts'
+import { custodySection } from '../../../desk/elections/custody.ts'
+import type { Visit } from '../../../desk/page.ts'
+import { TEXTS } from '../../../desk/texts/en.ts'
 import { custodyHtml } from '../../../office/report/custody.ts'
 import { custodyTexts, custodyWords } from '../../../pages/index.ts'
 import { aDraft, aGenesis, aTrustee } from '../../support/ledger-builders.ts'
@@ -11,6 +15,19 @@ async function inArabic(name: string): Promise<string> {
   const words = custodyWords('ar', await custodyTexts('ar'))
   return custodyHtml(custodyOf({ record: { draft } }, offices), words).text
 }
+
+describe('what a registrar reads before signing', () => {
+  it('has the order in which answers win ties', async () => {
+    const extra = '{"type":"PreferentialVoting","method":"Schulze","tieOrder":[1,0]}'
+    const questions = [
+      { type: 'NonHomomorphic', question: 'Who?', answers: ['A', 'B\u2069'], extra } as const,
+    ]
+    const town = { offices: async () => ({}), trust: { genesis: aGenesis({}) } }
+    const visit = { texts: TEXTS, town } as unknown as Visit
+    const { text } = await custodySection(visit, { record: { draft: aDraft({ questions }) } })
+    assert.match(text, /first in this order wins: <bdi>B.<\/bdi>, <bdi>A<\/bdi>\./)
+  })
+})
 
 describe("the trustees' names at a desk in Arabic", () => {
   it('are isolated by tags, and have no signs of damage around them', async () => {

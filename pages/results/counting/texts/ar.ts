@@ -62,6 +62,11 @@ export const TEXTS: CountTexts = {
     turn: (tied, chosen, rule) => `تعادل: ${tied}. الدور الأول: ${chosen}. ما حسم الأمر: ${rule}.`,
     exclusion: (tied, chosen, rule) => `تعادل: ${tied}. الخروج: ${chosen}. ما حسم الأمر: ${rule}.`,
   },
+  tieRules: {
+    listed: 'عند التعادل تفوز الإجابة الأسبق في القائمة.',
+    given: (order) => `عند التعادل تفوز الإجابة الأسبق في هذا الترتيب: ${order}.`,
+    rounds: 'قبل تطبيق هذه القاعدة تُقارن أصوات الجولات السابقة.',
+  },
   orderOfAnswers: 'ترتيب الإجابات',
   givenOrder: 'الترتيب المحدد لحالات التعادل',
   votesInRound: (round) => `الأصوات في الجولة ${round}`,

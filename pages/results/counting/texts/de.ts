@@ -65,6 +65,12 @@ export const TEXTS: CountTexts = {
     exclusion: (tied, chosen, rule) =>
       `Gleichstand: ${tied}. Ausgeschieden: ${chosen}. Entschieden durch: ${rule}.`,
   },
+  tieRules: {
+    listed: 'Bei Gleichstand gewinnt die Antwort, die zuerst aufgeführt ist.',
+    given: (order) =>
+      `Bei Gleichstand gewinnt die Antwort, die in dieser Reihenfolge zuerst kommt: ${order}.`,
+    rounds: 'Bevor diese Regel gilt, werden die Stimmen aus früheren Runden verglichen.',
+  },
   orderOfAnswers: 'die Reihenfolge der Antworten',
   givenOrder: 'die Reihenfolge, die für Gleichstände festgelegt war',
   votesInRound: (round) => `die Stimmen in Runde ${round}`,

@@ -63,6 +63,11 @@ export const TEXTS: CountTexts = {
     turn: (tied, chosen, rule) => `Empate: ${tied}. Va primero: ${chosen}. Lo decidió: ${rule}.`,
     exclusion: (tied, chosen, rule) => `Empate: ${tied}. Queda fuera: ${chosen}. Lo decidió: ${rule}.`,
   },
+  tieRules: {
+    listed: 'En caso de empate, gana la respuesta que aparece antes en la lista.',
+    given: (order) => `En caso de empate, gana la respuesta que va antes en este orden: ${order}.`,
+    rounds: 'Antes de aplicar esta regla, se comparan los votos de las rondas anteriores.',
+  },
   orderOfAnswers: 'el orden de las respuestas',
   givenOrder: 'el orden fijado para los empates',
   votesInRound: (round) => `los votos de la ronda ${round}`,

@@ -65,6 +65,12 @@ export const TEXTS: CountTexts = {
       `Égalité : ${tied}. Passe en premier : ${chosen}. Ce qui a décidé : ${rule}.`,
     exclusion: (tied, chosen, rule) => `Égalité : ${tied}. Éliminé : ${chosen}. Ce qui a décidé : ${rule}.`,
   },
+  tieRules: {
+    listed: 'En cas d’égalité, la réponse qui figure en premier dans la liste l’emporte.',
+    given: (order) =>
+      `En cas d’égalité, la réponse qui vient en premier dans cet ordre l’emporte : ${order}.`,
+    rounds: 'Avant d’appliquer cette règle, on compare les voix des tours précédents.',
+  },
   orderOfAnswers: 'l’ordre des réponses',
   givenOrder: 'l’ordre fixé pour les égalités',
   votesInRound: (round) => `les voix du tour ${round}`,

@@ -61,6 +61,11 @@ export const TEXTS: CountTexts = {
     turn: (tied, chosen, rule) => `同点：${tied}。先に処理：${chosen}。決め手：${rule}。`,
     exclusion: (tied, chosen, rule) => `同点：${tied}。除外：${chosen}。決め手：${rule}。`,
   },
+  tieRules: {
+    listed: '同点の場合は、一覧で先にある回答が勝ちます。',
+    given: (order) => `同点の場合は、次の順番で先にある回答が勝ちます：${order}。`,
+    rounds: 'この規則を使う前に、それまでの回の票数を比べます。',
+  },
   orderOfAnswers: '回答の順番',
   givenOrder: '同点のために決めておいた順番',
   votesInRound: (round) => `第 ${round} 回の票数`,

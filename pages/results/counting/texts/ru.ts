@@ -62,6 +62,11 @@ export const TEXTS: CountTexts = {
     turn: (tied, chosen, rule) => `Равенство: ${tied}. Первым идёт: ${chosen}. Решило: ${rule}.`,
     exclusion: (tied, chosen, rule) => `Равенство: ${tied}. Выбывает: ${chosen}. Решило: ${rule}.`,
   },
+  tieRules: {
+    listed: 'При равенстве побеждает ответ, который стоит в списке раньше.',
+    given: (order) => `При равенстве побеждает ответ, который стоит раньше в этом порядке: ${order}.`,
+    rounds: 'Прежде чем применить это правило, сравнивают голоса в предыдущих раундах.',
+  },
   orderOfAnswers: 'порядок ответов',
   givenOrder: 'порядок, установленный для равенства',
   votesInRound: (round) => `голоса в туре ${round}`,

@@ -94,8 +94,7 @@ describe('the rule for ties', () => {
     const draft = aDraft({ questions: QUESTIONS })
     extend(chain, [aPreparation(chain.networkId, draft, aRoll(3), false).draft])
     return withChainCommands(chain, async ({ run, write, key }) => {
-      const credentials = aRoll(3).map(({ credential }) => toHex(credential))
-      const roll = write('roll.json', JSON.stringify(credentials.sort()))
+      const roll = write('roll.json', JSON.stringify([toHex(aRoll(1)[0]!.credential)]))
       assert.match((await run('roll', 'check', roll, '--election', draft.uuid)).stderr, ORDER)
       const published = await run('roll', 'publish', draft.uuid, roll, '--key', await key('registrar 1'))
       assert.match(published.stderr, ORDER)

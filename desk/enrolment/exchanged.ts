@@ -2,6 +2,7 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { exchangeIn } from '../../election/any/index.ts'
+import { isShortExchange } from '../../office/exchange/compare.ts'
 import { writeExchangedRoll } from '../../office/exchange/roll.ts'
 import { type Html, html } from '../../office/report/html.ts'
 import { shown } from '../elections/shown.ts'
@@ -14,6 +15,7 @@ import { isPassphrase } from '../keys/offices.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { heldExchanges, livingExchanges } from '../tasks/enrolment.ts'
 import { tasksOf } from '../tasks/index.ts'
+import { dateText } from '../times.ts'
 import { countedIn } from './counted.ts'
 import { gapsHtml } from './gaps.ts'
 import { signOnce } from './signing.ts'
@@ -52,15 +54,19 @@ ${form(
   }
 }
 
-/** The tickets and ballots of each exchange, with a warning if there are fewer ballots. */
-function sizesOf({ texts: { enrolment: t } }: Visit, { situation }: ElectionVisit): Html {
+/** The tickets and ballots of each exchange, with warnings of missing ballots and of little time. */
+function sizesOf({ texts }: Visit, { situation }: ElectionVisit): Html {
+  const t = texts.enrolment
   const records = livingExchanges(situation).map(({ record }) => record)
-  const lines = records.map(({ draft, roll, voted }) => {
+  const lines = records.map((record) => {
+    const { draft, roll, voted } = record
     const weight = Number(exchangeIn(draft.questions)!.weight)
-    return html`<li>${t.exchangeSizes(weight, roll?.voters ?? 0, voted)}</li>`
+    const times = t.shortExchange(dateText(texts, draft.opensAt), dateText(texts, draft.closesAt))
+    const warning = isShortExchange(record) ? html`<p class="panel">${times}</p>` : undefined
+    return html`<li>${t.exchangeSizes(weight, roll?.voters ?? 0, voted)}${warning}</li>`
   })
-  const isShort = records.some(({ roll, voted }) => voted < (roll?.voters ?? 0))
-  return html`<ul>${lines}</ul>${isShort ? html`<p class="panel">${t.notAllExchanged}</p>` : undefined}`
+  const lacksBallots = records.some(({ roll, voted }) => voted < (roll?.voters ?? 0))
+  return html`<ul>${lines}</ul>${lacksBallots ? html`<p class="panel">${t.notAllExchanged}</p>` : undefined}`
 }
 
 /** Names the groups whose exchanges were abandoned, with the number of people who had enrolled, if known. */

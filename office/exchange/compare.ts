@@ -1,5 +1,5 @@
 /** Compares a registrar's roll with the exchanges of its election before it is signed. */
-import { equalBytes, toHex } from '../../base/index.ts'
+import { durationText, equalBytes, toHex } from '../../base/index.ts'
 import type { Client } from '../../client/index.ts'
 import { exchangeIn, groupOf } from '../../election/any/index.ts'
 import { type ElectionRecord, exchangeFault } from '../../ledger/index.ts'
@@ -45,18 +45,21 @@ export async function requireExchanged(
   )
 }
 
+/** Whether an exchange lacks ballots, and was open so briefly that its voters may have missed it. */
+export function isShortExchange({ draft, roll, voted }: ElectionRecord): boolean {
+  return voted < (roll?.voters ?? 0) && draft.closesAt - draft.opensAt < EXCHANGE_FAIR_MS
+}
+
 /** Asks before a registrar signs a roll without voters who had little time to exchange their tickets. */
 export async function confirmShortExchanges(client: Client, uuid: string, desk: Desk): Promise<void> {
   const election = orFail(await client.election(uuid))
   if (election.record.roll !== undefined) return
-  const lines = heldExchanges(orFail(await client.exchanges(election))).flatMap(({ draft, roll, voted }) => {
-    const missing = (roll?.voters ?? 0) - voted
-    if (missing <= 0 || draft.closesAt - draft.opensAt >= EXCHANGE_FAIR_MS) return []
-    return (
-      `exchange ${draft.uuid} was open only from ${localTime(draft.opensAt)} ` +
-      `to ${localTime(draft.closesAt)}, and lacks ${count(missing, 'voter')}`
-    )
-  })
+  const short = heldExchanges(orFail(await client.exchanges(election))).filter(isShortExchange)
+  const lines = short.map(
+    ({ draft: { uuid: id, opensAt, closesAt }, roll, voted }) =>
+      `exchange ${id} was open only from ${localTime(opensAt)} to ${localTime(closesAt)}, ` +
+      `for ${durationText(closesAt - opensAt)}, and lacks ${count(roll!.voters - voted, 'voter')}`,
+  )
   const what = 'You are about to sign a roll without these voters. Sign only if they had enough time.'
   if (lines.length === 0 || (await desk.confirms([...lines, what]))) return
   throw new OfficeError(

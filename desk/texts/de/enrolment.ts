@@ -115,6 +115,9 @@ export const ENROLMENT: Texts['enrolment'] = {
     'Das Programm prüft jeden Schritt des Austauschs und berechnet das Wählerverzeichnis, in dem keine Namen stehen. Alle Registerstellen bekommen dasselbe.',
   exchangeSizes: (weight, tickets, ballots) =>
     `Stimmen je Person: ${weight}. Codes im Verzeichnis: ${tickets}. Ausgetauschte Codes: ${ballots}.`,
+  shortExchange: (from, to) =>
+    `Dieser Austausch war weniger als einen Tag offen: von ${from} bis ${to}. ` +
+    'Unterschreiben Sie nur, wenn diese Personen genug Zeit hatten.',
   notAllExchanged:
     'Einige Codes wurden nicht ausgetauscht. Diese Personen können nicht online wählen. ' +
     'Klären Sie den Grund, bevor Sie unterschreiben.',

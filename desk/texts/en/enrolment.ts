@@ -107,6 +107,9 @@ export const ENROLMENT = {
     'The desk verifies every step of the exchange and computes the list of voters, on which there are no names. All registrars get the same one.',
   exchangeSizes: (weight: number, tickets: number, ballots: number): string =>
     `Votes per voter: ${weight}. Codes on the list: ${tickets}. Codes exchanged: ${ballots}.`,
+  shortExchange: (from: string, to: string): string =>
+    `This exchange was open for less than a day: from ${from} to ${to}. ` +
+    'Sign only if these voters had enough time.',
   notAllExchanged:
     'Some codes were not exchanged. These voters cannot vote online. Find out why before you sign.',
   exchangeLost: (weight: number): string =>

@@ -112,6 +112,9 @@ export const ENROLMENT: Texts['enrolment'] = {
     'El programa comprueba cada paso del intercambio y calcula la lista de votantes, en la que no hay nombres. Todos los responsables obtienen la misma.',
   exchangeSizes: (weight, tickets, ballots) =>
     `Votos por votante: ${weight}. Códigos en la lista: ${tickets}. Códigos intercambiados: ${ballots}.`,
+  shortExchange: (from, to) =>
+    `Este intercambio estuvo abierto menos de un día: del ${from} al ${to}. ` +
+    'Firme solo si estos votantes tuvieron tiempo suficiente.',
   notAllExchanged:
     'Algunos códigos no se intercambiaron. Estos votantes no pueden votar por internet. ' +
     'Averigüe el motivo antes de firmar.',

@@ -113,6 +113,9 @@ export const ENROLMENT: Texts['enrolment'] = {
     'Le programme vérifie chaque étape de l’échange et calcule la liste des électeurs, qui ne contient aucun nom. Tous les responsables obtiennent la même.',
   exchangeSizes: (weight, tickets, ballots) =>
     `Voix par électeur : ${weight}. Codes sur la liste : ${tickets}. Codes échangés : ${ballots}.`,
+  shortExchange: (from, to) =>
+    `Cet échange a été ouvert moins d’un jour : du ${from} au ${to}. ` +
+    'Ne signez que si ces électeurs ont eu assez de temps.',
   notAllExchanged:
     'Certains codes n’ont pas été échangés. Ces électeurs ne peuvent pas voter en ligne. ' +
     'Cherchez pourquoi avant de signer.',

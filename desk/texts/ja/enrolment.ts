@@ -104,6 +104,9 @@ export const ENROLMENT: Texts['enrolment'] = {
     '交換のすべての手順を検証し、有権者の名簿を計算します。名前は載っていません。どの名簿担当も同じ名簿を得ます。',
   exchangeSizes: (weight, tickets, ballots) =>
     `1人あたりの票数：${weight}。名簿のコード：${tickets}。交換されたコード：${ballots}。`,
+  shortExchange: (from, to) =>
+    `この交換の受付期間は1日未満でした（${from}から${to}まで）。` +
+    'その有権者に十分な時間があった場合にのみ署名してください。',
   notAllExchanged:
     '交換されなかったコードがあります。その有権者はオンラインで投票できません。署名する前に理由を確認してください。',
   exchangeLost: (weight) =>

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { withChainCommands } from '../../support/chain-commands.ts'
+import { atADesk } from '../../support/desk.ts'
 import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../../support/exchanges.ts'
 import { recordOf } from '../../support/ledger-builders.ts'
 import { aNewestChain } from '../../support/newest-chain.ts'
@@ -24,10 +25,25 @@ describe('an exchange that was open for seconds', () => {
       // The first question is about the trustees.
       const answers = ['yes', 'no']
       const { stderr } = await runAt({ ask: async () => answers.shift()! }, ...words)
-      assert.match(stderr, /was open only from .* lacks 1 voter.*nothing was signed/s)
+      assert.match(stderr, /was open only from .* for 10 s, and lacks 1 voter.*nothing was signed/s)
       assert.deepEqual(recordOf(chain, election.uuid).rolls, [])
       await run(...words)
       assert.equal(recordOf(chain, election.uuid).rolls[0]?.signers.length, 1)
     })
   })
+
+  for (const missing of [1, 0])
+    it(`is ${missing > 0 ? 'shown' : 'not shown'} with its times at the desk if it lacks ${missing} of 3 ballots`, () =>
+      atADesk(
+        async ({ browser, chain }) => {
+          const { election, exchanges } = draftExchanges(chain)
+          const voters = exchangingVoters(exchanges[0]!, 3)
+          openExchange(chain, exchanges[0]!, voters)
+          holdExchange(chain, exchanges[0]!, voters.slice(missing))
+          const { text } = await browser.open(`exchanged?election=${election.uuid}`)
+          assert.match(text, /Codes on the list: 3/)
+          assert.equal(/less than a day: from .*\d:\d\d to .*\d:\d\d/.test(text), missing > 0)
+        },
+        { protocolVersion: 4, registrars: 3 },
+      ))
 })

@@ -16,6 +16,7 @@ import { actions, button, form, hidden, readyText } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { votersTexts } from '../languages.ts'
 import { type Answer, linkTo, type Page, type Screen, type Visit } from '../page.ts'
+import { areTotalsDue } from '../tasks/after.ts'
 import { tasksOf } from '../tasks/index.ts'
 import { dateText } from '../times.ts'
 import { type Afterwards, afterwardsFile, stateOf } from './journal.ts'
@@ -56,10 +57,11 @@ async function screenOf(visit: Visit, election: ElectionVisit): Promise<Screen> 
   const struck = votersOnPaper(record)
   const figures = recordFigures(record)
   const isPaperMissing = totals !== undefined && totals.state !== 'done'
+  const whyMissing = areTotalsDue(record, situation) ? t.paperMissing : t.paperNotAgreed
   return {
     ...common,
     body: html`${workReport(visit, linkTo('result', { election: uuid }))}
-${isPaperMissing ? html`<p class="panel">${t.paperMissing} <a href="${linkTo('totals', { election: uuid })}">${texts.elections.tasks.totals}</a></p>` : undefined}
+${isPaperMissing ? html`<p class="panel">${whyMissing} <a href="${linkTo('totals', { election: uuid })}">${texts.elections.tasks.totals}</a></p>` : undefined}
 ${agreed === undefined || agreed.ballots === struck ? undefined : html`<p class="panel">${texts.afterwards.totals.otherNumber(agreed.ballots, struck)}</p>`}
 ${await resultHtml(texts, figures)}
 <p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'table' })}">${t.saveTable}</a></p>

@@ -1,20 +1,24 @@
 /** The tasks after the vote. */
 import { equalBytes } from '../../base/index.ts'
 import { missingForTickets, missingNames } from '../../client/index.ts'
-import { missingDecryptions, votersOnPaper } from '../../ledger/index.ts'
+import { type ElectionRecord, missingDecryptions, votersOnPaper } from '../../ledger/index.ts'
 import { paperStanding } from '../../office/records/paper-standing.ts'
 import { CONTEST_MS } from '../limits.ts'
-import { blocked, CLOSED, done, isRegistrar, type Rule, todo } from './task.ts'
+import { blocked, CLOSED, done, isRegistrar, type Rule, type Situation, todo } from './task.ts'
 
-/** Only if somebody voted on paper. */
+/** Whether this desk knows of voters on paper. */
+export function areTotalsDue(record: ElectionRecord, { files }: Situation): boolean {
+  // One registrar alone can name a voter. That must not make the result look unfinished at other desks.
+  const hasOwnVoters = (files.paper?.waiting ?? 0) + (files.paper?.sent ?? 0) > 0
+  return votersOnPaper(record) > 0 || (record.paper !== undefined && hasOwnVoters)
+}
+
+/** Only if somebody voted on paper, or a registrar has stated totals. */
 const totals: Rule = (situation) => {
   const { election, registrar, nameOf } = situation
   const record = election?.record
   if (record === undefined) return undefined
-  // One registrar alone can name a voter. That must not make the result look unfinished at other desks.
-  const hasOwnVoters = (situation.files.paper?.waiting ?? 0) + (situation.files.paper?.sent ?? 0) > 0
-  const isDue = votersOnPaper(record) > 0 || (record.paper !== undefined && hasOwnVoters)
-  if (!isDue && (record.paper?.totals ?? []).length === 0) return undefined
+  if (!areTotalsDue(record, situation) && (record.paper?.totals ?? []).length === 0) return undefined
   if (!CLOSED.includes(record.phase)) return blocked('totals', 'not-closed')
   const { agreed, silent, needed } = paperStanding(record)
   if (agreed !== undefined) return done('totals')

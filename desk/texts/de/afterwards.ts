@@ -100,6 +100,9 @@ const TOTALS: Texts['afterwards']['totals'] = {
 const RESULT: Texts['afterwards']['result'] = {
   title: 'Das Ergebnis',
   notYet: 'Es gibt noch kein Ergebnis. Es ist da, sobald genug Treuhänder mitgewirkt haben.',
+  paperNotAgreed:
+    'Eine Registerstelle hat Zahlen für Stimmzettel auf Papier unterschrieben, ' +
+    'aber zu wenige andere haben dieselben unterschrieben. Sie gehören nicht zu diesem Ergebnis:',
   paperMissing: 'In diesem Ergebnis fehlen noch die Stimmen auf Papier:',
 
   ofAll: 'Das Ergebnis aller Gruppen',

@@ -97,6 +97,9 @@ const TOTALS = {
 const RESULT = {
   title: 'The result',
   notYet: 'There is no result yet. It is there as soon as enough trustees have taken part.',
+  paperNotAgreed:
+    ('A registrar has signed totals of paper ballots, but not enough others have signed the same ones. ' +
+      'They are not part of this result:') as string,
   paperMissing: 'The votes on paper are not in this result yet:',
 
   ofAll: 'The result of all groups',

@@ -97,6 +97,9 @@ const TOTALS: Texts['afterwards']['totals'] = {
 const RESULT: Texts['afterwards']['result'] = {
   title: 'El resultado',
   notYet: 'Todavía no hay resultado. Estará en cuanto hayan participado suficientes custodios.',
+  paperNotAgreed:
+    'Un responsable de la lista ha firmado totales de papeletas de papel, ' +
+    'pero faltan firmas de otros responsables. No forman parte de este resultado:',
   paperMissing: 'Los votos en papel todavía no están en este resultado:',
 
   ofAll: 'Resultado de todos los grupos juntos',

@@ -97,6 +97,9 @@ const TOTALS: Texts['afterwards']['totals'] = {
 const RESULT: Texts['afterwards']['result'] = {
   title: 'Le résultat',
   notYet: 'Il n’y a pas encore de résultat. Il sera là dès qu’assez de dépositaires auront participé.',
+  paperNotAgreed:
+    'Un responsable de la liste a signé des totaux de bulletins papier, ' +
+    'mais trop peu d’autres ont signé les mêmes. Ils ne font pas partie de ce résultat :',
   paperMissing: 'Les voix sur papier ne sont pas encore dans ce résultat :',
 
   ofAll: 'Le résultat de tous les groupes',

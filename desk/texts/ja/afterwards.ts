@@ -83,6 +83,9 @@ const TOTALS: Texts['afterwards']['totals'] = {
 const RESULT: Texts['afterwards']['result'] = {
   title: '結果',
   notYet: 'まだ結果は出ていません。必要な数の鍵の管理者が参加すると、表示されます。',
+  paperNotAgreed:
+    '名簿担当が紙の票の集計に署名しましたが、ほかの名簿担当の署名が足りません。' +
+    'この集計は結果に含まれていません：',
   paperMissing: '紙の票は、この結果にまだ含まれていません：',
 
   ofAll: '全グループを合わせた結果',

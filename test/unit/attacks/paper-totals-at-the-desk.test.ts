@@ -74,3 +74,28 @@ describe('a registrar whose paper totals were overruled', () => {
       { protocolVersion: 4 },
     ))
 })
+
+describe('paper totals that only one registrar has stated', () => {
+  for (const [struck, notice] of [
+    [[], /not enough others have signed the same ones.*href="totals/],
+    [[1], /The votes on paper are not in this result yet.*href="totals/],
+  ] as const)
+    it(`are ${struck.length > 0 ? '' : 'not '}called missing votes with ${struck.length} struck off`, () =>
+      atADesk(
+        async ({ browser, chain }) => {
+          const names = ['registrar 1', 'registrar 2']
+          const registrars = names.map((name) => b.keyOf(name))
+          const questions = [{ question: 'Build it?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }]
+          const mandatoryTrustees = [b.aTrustee('trustee 1')]
+          b.anOpenElection(chain, { draft: { registrars, mandatoryTrustees, questions }, voters: 4 })
+          for (const voter of struck)
+            for (const name of names) b.extend(chain, [b.aStrike(chain, election, name, [voter])])
+          b.closeElection(chain, election)
+          while (b.recordOf(chain, election).phase === 'sorting') b.extend(chain, [])
+          b.extend(chain, [b.aDecryption(chain, election, 'trustee 1')])
+          b.extend(chain, [b.aPaperCount(chain, election, 'registrar 2', YES)])
+          assert.match((await browser.open(`result?election=${election}`)).text, notice)
+        },
+        { protocolVersion: 4 },
+      ))
+})

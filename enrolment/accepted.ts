@@ -25,14 +25,15 @@ const DETAILS = {
 
 /**
  * Replaces each merged roll by the accepted one, if the files give that. `accepted` has the hashes of the accepted
- * rolls by the ids (UUID) of their elections, and `hashOf` computes such a hash.
+ * rolls by the ids (UUID) of their elections, and `hashOf` computes such a hash. `acceptedEntries` are the entries
+ * on these rolls.
  */
 export function withAcceptedRolls(
   { merged, counts }: MergedChoices,
   accepted: ReadonlyMap<string, string>,
   hashOf: (roll: readonly Enrollee[]) => string,
-): Merged {
-  if (accepted.size === 0) return merged
+): Merged & { readonly acceptedEntries: readonly Found[] } {
+  if (accepted.size === 0) return { ...merged, acceptedEntries: [] }
   const { terms, desks } = merged
   const exchanges = exchangesOf(terms)
   const all = [...counts()]
@@ -75,7 +76,7 @@ export function withAcceptedRolls(
     ...faultOf('other-group', leftOut),
     ...faultOf('ticket-shared', new Set([...named.values()].flatMap(withoutKey))),
   ]
-  return { ...merged, rolls, faults }
+  return { ...merged, rolls, faults, acceptedEntries: [...named.values()].flatMap(({ entries }) => entries) }
 }
 
 function withoutKey({ entries, claimants }: Named): readonly Listed[] {

@@ -7,7 +7,7 @@ import type { Listed } from './people.ts'
 import type { Found } from './standing.ts'
 import { unverifiedClaims } from './token.ts'
 
-/** An entry, or why it does not count. */
+/** An entry with a verified log-in, or why it has none. */
 export type Verdict = Found | string
 
 const TOO_MANY = `the file has more than ${PERSON_ENTRIES_MAX} entries of one person`
@@ -22,7 +22,7 @@ export class Judge {
     this.#check = check
   }
 
-  /** The valid entries of all files so far. */
+  /** The entries with verified log-ins in all files so far. */
   get valid(): readonly Found[] {
     return [...this.#known.values()].filter((one) => typeof one !== 'string')
   }
@@ -64,12 +64,12 @@ export class Judge {
 
   #withTickets(identified: Identified): Verdict {
     const tickets = this.#check.tickets(identified)
-    if (!tickets.ok) return tickets.error.detail
     const { entry, ...logIn } = identified
+    const listed = entry.tickets.map(({ credential }) => credential)
+    const found = { ...logIn, files: new Set<number>(), listed }
+    if (!tickets.ok) return { ...found, isProven: false, tickets: [], problem: tickets.error.detail }
     return {
-      ...logIn,
-      files: new Set<number>(),
-      listed: entry.tickets.map(({ credential }) => credential),
+      ...found,
       isProven: tickets.value.every(({ proof }) => proof !== undefined),
       tickets: tickets.value.map(({ election, credential }) => ({ election, credential })),
     }

@@ -21,13 +21,30 @@ const FILE = z.array(TICKET.refine(({ ballot = '' }) => parseAnyBallot(ballot).o
 
 const fileIn = (directory: string): string => join(directory, 'ballots.json')
 
+const idOf = ({ person, nonce }: Found): string => `${person.place}/${nonce}`
+
+/** Returns the entries with usable copies in at most half of the first `desks` files, in the order of the list. */
+export function loneAmong(
+  entries: readonly Found[],
+  copies: readonly Found[],
+  desks: number,
+): readonly Found[] {
+  const held = new Map(entries.map((entry) => [idOf(entry), { entry, holders: new Set<number>() }]))
+  for (const copy of copies.filter(({ problem }) => problem === undefined))
+    for (const file of copy.files) if (file < desks) held.get(idOf(copy))?.holders.add(file)
+  return [...held.values()]
+    .filter(({ holders }) => 2 * holders.size <= desks)
+    .map(({ entry }) => entry)
+    .sort((a, b) => a.person.place - b.person.place)
+}
+
 /** Returns the tickets of these entries with verified ballots. `judge` has seen the files. */
 export async function ballotsOf(
   entries: readonly Found[],
   paths: readonly string[],
   judge: Judge,
 ): Promise<readonly HandedTicket[]> {
-  const wanted = new Map(entries.map((entry) => [entry.person, entry]))
+  const wanted = new Map(entries.map((entry) => [idOf(entry), entry]))
   const ballots: HandedTicket[] = []
   for (const [file, path] of paths.entries()) {
     if (![...wanted.values()].some(({ files }) => files.has(file))) continue
@@ -35,8 +52,8 @@ export async function ballotsOf(
     for await (const kept of readEntries(path)) {
       const found = await verdictOn(kept.entry)
       const entry = readEntry(kept.entry)
-      if (typeof found === 'string' || !entry.ok || wanted.get(found.person)?.nonce !== found.nonce) continue
-      wanted.delete(found.person)
+      if (typeof found === 'string' || !entry.ok || found.problem !== undefined) continue
+      if (!wanted.delete(idOf(found))) continue
       for (const { election, credential, ballot } of entry.value.tickets)
         if (found.tickets.some((one) => one.election === election))
           ballots.push({ election, credential, ballot: ballot! })

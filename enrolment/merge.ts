@@ -14,7 +14,7 @@ import { EntryCheck } from './entry.ts'
 import { type EvidenceHead, readEntries, readHead } from './evidence.ts'
 import { Judge } from './judge.ts'
 import { DESK_NOTES_MAX, LONE_FILE_TRIES_MAX } from './limits.ts'
-import { ballotsOf } from './lone-ballots.ts'
+import { ballotsOf, loneAmong } from './lone-ballots.ts'
 import { quoted, withAgreedNames } from './names.ts'
 import { capGroups } from './overfull.ts'
 import { type Listed, missingColumn, People } from './people.ts'
@@ -40,6 +40,7 @@ export interface MergeFault {
     | 'entries-disputed'
     | 'entries-outvoted'
     | 'entries-replaced'
+    | 'entries-unusable'
     | 'log-in-used'
     | 'ticket-shared'
     | 'other-group'
@@ -81,10 +82,10 @@ export interface MergedChoices {
   readonly merged: Merged
   /** See {@link countsOf}. */
   counts(): Iterable<Count>
-  /** The people on the roll of an exchange whose entries at most half of the desks hold. */
-  readonly lone: readonly Listed[]
-  /** Reads the ballots of these people. */
-  loneBallots(): Promise<readonly HandedTicket[]>
+  /** The entries of `merged` and of accepted rolls whose ballots at most half of the desks hold. */
+  lone(accepted: readonly Found[]): readonly Found[]
+  /** Reads the ballots of entries. */
+  ballots(entries: readonly Found[]): Promise<readonly HandedTicket[]>
 }
 
 const FILES_DIFFER = 'it has signed files with different entries after the end, so none of its files counts'
@@ -126,8 +127,9 @@ export async function mergeChoices(
     const verdictOn = judge.forFile()
     for await (const kept of readEntries(path)) {
       const found = await verdictOn(kept.entry)
-      if (typeof found === 'string') countReason(refused, quoted(found))
-      else found.files.add(file)
+      const problem = typeof found === 'string' ? found : found.problem
+      if (problem !== undefined) countReason(refused, quoted(problem))
+      if (typeof found !== 'string') found.files.add(file)
       if (typeof found !== 'string' && kept.hasReplaced === true) replaced.add(found.person)
       onEntry?.(++done)
     }
@@ -139,6 +141,7 @@ export async function mergeChoices(
       })
   }
   const sources = heads.map((head) => sourceOf(head, true))
+  const sourcePaths = files.map(({ path }) => path)
   for (const path of otherPaths) {
     const head = await readHead(path)
     if (termsText(head.terms) !== termsText(terms)) continue
@@ -148,11 +151,11 @@ export async function mergeChoices(
       if (typeof found !== 'string') found.files.add(sources.length)
     }
     sources.push(sourceOf(head, false))
+    sourcePaths.push(path)
   }
   const { valid } = judge
   const { standing, faults: conflicts } = standingEntries(heldIn(valid, [...files.keys()]), files.length)
   const { kept, dropped } = capGroups(standing, terms)
-  const lone = terms.exchanges.length === 0 ? [] : kept.filter((one) => 2 * one.files.size <= files.length)
   faults.push(...conflicts, ...withoutRoom(dropped))
   for (const [file, { registrar }] of heads.entries()) faults.push(...missingIn(file, registrar, kept))
   const merged = {
@@ -168,13 +171,9 @@ export async function mergeChoices(
   return {
     merged,
     counts: () => countsOf(valid, sources, (all) => capGroups(all, terms).kept),
-    lone: lone.map(({ person }) => person),
-    loneBallots: () =>
-      ballotsOf(
-        lone,
-        files.map(({ path }) => path),
-        judge,
-      ),
+    lone: (accepted) =>
+      terms.exchanges.length === 0 ? [] : loneAmong([...kept, ...accepted], valid, files.length),
+    ballots: (entries) => ballotsOf(entries, sourcePaths, judge),
   }
 }
 

@@ -18,6 +18,7 @@ import { readLetters } from './letters.ts'
 import { writeLoneBallots } from './lone-ballots.ts'
 import { type Enrollee, type Merged, type MergedChoices, type MergeFault, mergeChoices } from './merge.ts'
 import type { Listed, People } from './people.ts'
+import type { Found } from './standing.ts'
 import { exchangesOf } from './terms.ts'
 
 export interface MakeRollOptions extends VoterOptions {
@@ -134,7 +135,7 @@ export async function makeRolls(
   if (absent.length > 0) await writeMissing(missing, absent, people, list.isWeighted)
   return {
     ...{ election: terms.election, electionName, isExchange, desks, enrolled },
-    ...(await withLoneBallots(choices, out, faults)),
+    ...(await withLoneBallots(choices, merged.acceptedEntries, out, faults)),
     ...{ eligible: people.all.length, rolls: written },
     empty: all.filter((one) => !rolls.includes(one)).map(({ election }) => election),
     byLetter: letters.reduce((sum, one) => sum + one.people.length, 0),
@@ -150,17 +151,20 @@ export async function makeRolls(
 
 /** Writes the ballots that most desks lack, if there are any, and adds a note on them to the faults. */
 async function withLoneBallots(
-  { lone, loneBallots }: MergedChoices,
+  choices: MergedChoices,
+  accepted: readonly Found[],
   out: string,
   faults: readonly MergeFault[],
 ): Promise<Pick<MadeRolls, 'ballots' | 'faults'>> {
+  const lone = choices.lone(accepted)
   if (lone.length === 0) return { faults }
+  const people = [...new Set(lone.map(({ person }) => person))].map(({ name }) => name)
   const detail =
     'too few desks have their ballots for the exchange, so they may get no credential. Before you sign, copy ' +
     'ballots.json, which psephos enrolment roll writes, into the data directory of your desk, and restart the desk'
   return {
-    ballots: await writeLoneBallots(out, await loneBallots()),
-    faults: [...faults, { code: 'ballots-needed', detail, people: lone.map(({ name }) => name) }],
+    ballots: await writeLoneBallots(out, await choices.ballots(lone)),
+    faults: [...faults, { code: 'ballots-needed', detail, people }],
   }
 }
 

@@ -4,10 +4,13 @@
  * A desk gives the nonce to the identity provider, so it can get a person's log-in for tickets of its own. It also sees
  * the tickets of all voters. So an entry replaces or cancels another one only if most desks hold it: then an honest
  * desk has checked it (`book.ts`), and has told the person.
+ *
+ * The choice ignores whether tickets are usable. An honest desk keeps only the ballots for the person's number of
+ * votes, so a corrected number would otherwise leave the choice to a desk that has kept all ballots.
  */
 import type { Listed } from './people.ts'
 
-/** A valid entry in the evidence. */
+/** An entry in the evidence whose log-in is verified. */
 export interface Found {
   readonly nonce: string
   readonly person: Listed
@@ -19,6 +22,8 @@ export interface Found {
   readonly client: string
   /** The tickets that count for the person's number of votes. */
   readonly tickets: readonly { readonly election: string; readonly credential: string }[]
+  /** Why the tickets of this copy cannot be used. Then `tickets` is empty. */
+  readonly problem?: string
   /** The public credentials of all tickets, also of those for other numbers of votes. */
   readonly listed: readonly string[]
   /** Whether a proof binds each ticket to the log-in. */
@@ -33,7 +38,13 @@ interface Held extends Found {
   readonly isCommon: boolean
 }
 
-type Conflict = 'log-in-used' | 'entries-disputed' | 'entries-outvoted' | 'entries-replaced' | 'ticket-shared'
+type Conflict =
+  | 'log-in-used'
+  | 'entries-disputed'
+  | 'entries-outvoted'
+  | 'entries-replaced'
+  | 'entries-unusable'
+  | 'ticket-shared'
 
 /** A conflict between entries, with the names of the people concerned. */
 export interface ConflictFault {
@@ -53,6 +64,9 @@ const DETAILS: Readonly<Record<Conflict, string>> = {
   'entries-replaced':
     'a desk has an earlier entry with another key in their names, which does not count. Ask them whether ' +
     'they enrolled again',
+  'entries-unusable':
+    'no desk has a usable ticket of their entries, so they are not on the roll. Their number of votes may ' +
+    'have changed. Ask them to enrol again, or send them letters',
   'ticket-shared':
     'they have handed in a ticket that another person has handed in, too, so they are not on the roll',
 }
@@ -68,8 +82,13 @@ export function standingEntries(
   for (const [, own] of ofPeople) {
     const held = [...grouped(own, ({ nonce }) => [nonce]).values()].map((copies) => joined(copies, desks))
     const { entry, conflict } = choose(held)
-    if (entry !== undefined) chosen.push(entry)
-    if (conflict !== undefined) conflicts.push({ code: conflict, name: own[0]!.person.name })
+    const { name } = own[0]!.person
+    if (conflict !== undefined) conflicts.push({ code: conflict, name })
+    if (entry === undefined) continue
+    // One usable copy is enough, so a desk gains nothing by spoiling its own.
+    const usable = own.filter(({ nonce, problem }) => nonce === entry.nonce && problem === undefined)
+    if (usable.length > 0) chosen.push(joined(usable, desks))
+    else conflicts.push({ code: 'entries-unusable', name })
   }
   const losers = losersOfSharedTickets(chosen)
   for (const one of chosen)

@@ -8,7 +8,7 @@ import { type Html, html } from '../../office/report/html.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
-import type { StoredList } from '../folder/election.ts'
+import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import type { Form } from '../forms.ts'
 import {
   actions,
@@ -28,7 +28,7 @@ import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit 
 import { enrolledIn } from '../tasks/enrolment.ts'
 import { dateText, timeText } from '../times.ts'
 import { agreementOf, filesHtml, otherListHtml } from './agreement.ts'
-import { type Counted, countedIn, missingPath } from './counted.ts'
+import { type Counted, countedIn, missingPath, rollHashes } from './counted.ts'
 import { bringEvidence, confirmCount, countAgain, type Expected, isStale } from './evidence.ts'
 import { gapsHtml } from './gaps.ts'
 import { type Overlap, overlapOfAll } from './other-groups.ts'
@@ -228,8 +228,10 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   await work.begin(
     place,
     async (person) => {
+      // A new count deletes the lists of the old one.
+      const approved = await outcomeOf(folder, seen)
       const counted = isStale(seen, expected) ? await countAgain(folder, expected, quiet(person)) : seen
-      if (!isSignable(counted, now) || counted.enrolled !== seen.enrolled) return
+      if (!isSignable(counted, now) || (await outcomeOf(folder, counted)) !== approved) return
       if (isDoubtful(election, counted) && !isComplete) return
       try {
         await signAll(visit, election, counted, { isComplete, allowsTwice }, person)
@@ -242,6 +244,11 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     passphrase,
   )
   return { goTo: place }
+}
+
+/** What the clerk agrees to by signing. If a new count changes it, the clerk must see the page again. */
+async function outcomeOf(folder: ElectionFolder, counted: Counted): Promise<string> {
+  return JSON.stringify([counted.enrolled, counted.faults, [...(await rollHashes(folder, counted))]])
 }
 
 /** The page shows what the files say, so warnings would repeat it. */

@@ -56,6 +56,7 @@ interface Clerk {
   open(page?: string): Promise<{ readonly text: string; readonly bytes: Uint8Array }>
   bring(...files: readonly Uint8Array[]): Promise<string>
   sign(): Promise<string>
+  takeList(list: string): Promise<void>
   /** Other registrars sign the roll that follows from these files. The first one publishes it. */
   othersSign(files: readonly Uint8Array[], ...registrars: readonly string[]): Promise<void>
   accepted(): number | undefined
@@ -67,9 +68,12 @@ function withClerk(access: 'log-in' | 'hidden', use: (clerk: Clerk) => Promise<v
     async ({ browser, chain, folder }) => {
       const election = await aDraftAtTheDesk(browser, { access })
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
-      const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(LIST) })
-      const seen = /name="seen" value="(\w+)"/.exec(page.text)![1]!
-      await browser.send('voters', { election, does: 'take', seen })
+      const takeList = async (list: string): Promise<void> => {
+        const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(list) })
+        const seen = /name="seen" value="(\w+)"/.exec(page.text)![1]!
+        await browser.send('voters', { election, does: 'take', seen })
+      }
+      await takeList(LIST)
       const record = (id: string) => ledger.recordOf(chain, id)
       const drafts = elections(chain.state).flatMap(({ draft }) => (exchangeIn(draft.questions) ? draft : []))
       for (const draft of drafts)
@@ -85,6 +89,7 @@ function withClerk(access: 'log-in' | 'hidden', use: (clerk: Clerk) => Promise<v
         ledger.extend(chain, [ledger.signed(chain.networkId, withStep(record(uuid), body), name)])
       await use({
         path,
+        takeList,
         honest: [1, 2].map((number) => fileOf(all, number, [ADA])),
         third: (people, exportedAt) => fileOf(all, 3, people, exportedAt),
         open: (address = `enrolment?election=${election}`) => browser.open(address),
@@ -126,6 +131,16 @@ function withClerk(access: 'log-in' | 'hidden', use: (clerk: Clerk) => Promise<v
     { protocolVersion: 4, registrars: 3 },
   )
 }
+
+describe('a new count at the moment of signing', () => {
+  it('is shown first if its notes differ, also with the same number of voters', () =>
+    withClerk('log-in', async ({ honest, third, bring, takeList, sign }) => {
+      await bring(...honest, third([ADA, BEN]))
+      await takeList(LIST.replace('Ben;', 'Benno;'))
+      assert.match(await sign(), /Benno.*Sign and publish/s)
+      assert.doesNotMatch(await sign(), /Sign and publish/)
+    }))
+})
 
 describe('two different files of one enrolment desk', () => {
   let all: Uint8Array

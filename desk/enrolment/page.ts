@@ -3,6 +3,7 @@ import { equalBytes, fromHex, toHex } from '../../base/index.ts'
 import { finalFrom } from '../../enrolment/completeness.ts'
 import { LATE_ENTRY_MS } from '../../enrolment/limits.ts'
 import type { Desk } from '../../office/desk.ts'
+import { OfficeError } from '../../office/error.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
 import { type Html, html } from '../../office/report/html.ts'
 import { shown } from '../elections/shown.ts'
@@ -231,8 +232,9 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
       // A new count deletes the lists of the old one.
       const approved = await outcomeOf(folder, seen)
       const counted = isStale(seen, expected) ? await countAgain(folder, expected, quiet(person)) : seen
-      if (!isSignable(counted, now) || (await outcomeOf(folder, counted)) !== approved) return
-      if (isDoubtful(election, counted) && !isComplete) return
+      const isSame = isSignable(counted, now) && (await outcomeOf(folder, counted)) === approved
+      if (!isSame || (isDoubtful(election, counted) && !isComplete))
+        throw new OfficeError('count-changed', 'the new count differs, so nothing was signed')
       try {
         await signAll(visit, election, counted, { isComplete, allowsTwice }, person)
         await confirmCount(folder)

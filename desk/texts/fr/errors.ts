@@ -31,6 +31,8 @@ export const ERRORS: Texts['errors'] = {
     'Ce fichier est endommagé, ou il concerne un autre vote. Demandez-en un nouveau à ce service d’inscription.',
   'evidence-older':
     'Vous avez déjà apporté un fichier plus récent de ce service d’inscription. Le plus récent reste valable.',
+  'count-changed':
+    'La liste des personnes inscrites a changé. Rien n’a été signé. Vérifiez à nouveau cette page.',
   'terms-differ':
     'Les services d’inscription ont des réglages différents, par exemple d’autres dates, donc leurs fichiers ne vont pas ensemble. Prévenez les personnes qui les gèrent.',
   'column-missing':

@@ -65,8 +65,8 @@ const DETAILS: Readonly<Record<Conflict, string>> = {
     'a desk has an earlier entry with another key in their names, which does not count. Ask them whether ' +
     'they enrolled again',
   'entries-unusable':
-    'no desk has a usable ticket of their entries, so they are not on the roll. Their number of votes may ' +
-    'have changed. Ask them to enrol again, or send them letters',
+    'no desk has a usable ticket of the entry that counts, so they are not on the roll. Their number of ' +
+    'votes may have changed. Ask them to enrol again, or send them letters',
   'ticket-shared':
     'they have handed in a ticket that another person has handed in, too, so they are not on the roll',
 }
@@ -79,6 +79,7 @@ export function standingEntries(
   const ofPeople = [...grouped(entries, ({ person }) => [person.place])].sort(([a], [b]) => a - b)
   const conflicts: { readonly code: Conflict; readonly name: string }[] = []
   const chosen: Held[] = []
+  const unusable: Held[] = []
   for (const [, own] of ofPeople) {
     const held = [...grouped(own, ({ nonce }) => [nonce]).values()].map((copies) => joined(copies, desks))
     const { entry, conflict } = choose(held)
@@ -87,10 +88,15 @@ export function standingEntries(
     if (entry === undefined) continue
     // One usable copy is enough, so a desk gains nothing by spoiling its own.
     const usable = own.filter(({ nonce, problem }) => nonce === entry.nonce && problem === undefined)
-    if (usable.length > 0) chosen.push(joined(usable, desks))
-    else conflicts.push({ code: 'entries-unusable', name })
+    const { files, isCommon } = entry
+    if (usable.length > 0) chosen.push({ ...joined(usable, desks), files, isCommon })
+    else {
+      conflicts.push({ code: 'entries-unusable', name })
+      // It still keeps others from taking its key, if an honest desk has checked it.
+      if (isCommon) unusable.push(entry)
+    }
   }
-  const losers = losersOfSharedTickets(chosen)
+  const losers = losersOfSharedTickets([...chosen, ...unusable])
   for (const one of chosen)
     if (losers.has(one)) conflicts.push({ code: 'ticket-shared', name: one.person.name })
   const faults = (Object.keys(DETAILS) as Conflict[]).flatMap((code) => {
@@ -168,10 +174,12 @@ function ownerOfNonce(claimants: readonly Held[]): Held {
   return { ...best, isProven: isShown }
 }
 
-/** Whether an entry has no proofs, and an earlier log-in lists one of its tickets for another number of votes. */
+/** Whether an entry has no proofs, and an earlier log-in lists one of its tickets without using it. */
 function isCopy(entry: Held, listing: ReadonlyMap<string, readonly Held[]>): boolean {
   const isOriginal = (other: Held): boolean =>
-    other.nonce !== entry.nonce && other.person.weight !== entry.person.weight && byToken(other, entry) < 0
+    other.nonce !== entry.nonce &&
+    (other.person.weight !== entry.person.weight || other.problem !== undefined) &&
+    byToken(other, entry) < 0
   return !entry.isProven && countingIn(entry).some((ticket) => listing.get(ticket)?.some(isOriginal))
 }
 

@@ -64,6 +64,7 @@ describe('the entries of a person whose number of votes is corrected', () => {
     const { roll, ballots, named } = await rollsOf([[stripped(fresh)], [stripped(fresh)], [fresh]])
     assert.ok(has(roll, fresh) && has(ballots, fresh))
     assert.deepEqual(named('ballots-needed'), ['Ada'])
+    assert.equal(named('entries-missing'), undefined)
   })
 
   it('are not cancelled by the unusable entries of one desk', async () => {

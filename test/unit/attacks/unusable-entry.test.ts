@@ -1,0 +1,48 @@
+/** Ada's number of votes is corrected, so her entry is unusable. Max helps the third desk, which cheats. */
+import { strict as assert } from 'node:assert'
+import type { Listed } from '../../../enrolment/people.ts'
+import { type Found, standingEntries } from '../../../enrolment/standing.ts'
+
+const ADA = { name: 'Ada', place: 0, weight: 1n } as Listed
+const MAX = { name: 'Max', place: 1, weight: 5n } as Listed
+const UNUSABLE = { problem: 'no ballot', tickets: [], isProven: false }
+
+function entry(person: Listed, at: number, files: number[], more: Partial<Found> = {}): Found {
+  return {
+    person,
+    nonce: 'nonce',
+    at,
+    issuedAt: at,
+    client: 'desk',
+    tickets: [{ election: 'exchange', credential: `ticket ${person.weight}` }],
+    listed: ['ticket 1', 'ticket 5'],
+    isProven: true,
+    files: new Set(files),
+    ...more,
+  }
+}
+
+const onRoll = (...all: Found[]) => standingEntries(all, 3).standing.map(({ person }) => person.name)
+
+describe('an unusable entry', () => {
+  const ada = entry(ADA, 2000, [0, 1], UNUSABLE)
+
+  it('keeps a helper from taking its nonce', () => {
+    assert.deepEqual(onRoll(ada, entry(MAX, 6000, [2])), [])
+    assert.deepEqual(onRoll(ada, entry(MAX, 6000, [0, 1, 2], { isProven: false })), [])
+  })
+
+  it('keeps a helper from copying its ticket, whatever his number of votes', () => {
+    const copy = { nonce: 'other', isProven: false }
+    for (const weight of [1n, 5n])
+      assert.deepEqual(onRoll(ada, entry({ ...MAX, weight }, 6000, [2], copy)), [])
+  })
+
+  it('removes no good entry if it is later, or if one desk alone holds it', () => {
+    for (const nonce of ['nonce', 'other']) {
+      const late = entry(MAX, 6000, [0, 1, 2], { ...UNUSABLE, nonce })
+      const lone = entry(MAX, 1000, [2], { ...UNUSABLE, nonce })
+      for (const bad of [late, lone]) assert.deepEqual(onRoll(entry(ADA, 2000, [0]), bad), ['Ada'])
+    }
+  })
+})

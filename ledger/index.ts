@@ -64,6 +64,7 @@ export { governance, lastChance, motionStep, protocolVersionAt } from './governa
 export type { Governance, OpenMotion, Upgrade } from './governance-ssz.ts'
 export * from './growth.ts'
 export {
+  CHUNK_ENTRIES,
   MAX_AMENDMENTS,
   MAX_BALLOTS_PER_MINUTE,
   MAX_BLOCK_BYTES,

@@ -11,6 +11,7 @@ import {
   type Ceremony,
   type CeremonyFault,
   type CeremonyFaultKind,
+  CHUNK_ENTRIES,
   type ElectionDraft,
   type ElectionRecord,
   type Party,
@@ -164,14 +165,19 @@ function openedTickets({ tickets }: ElectionRecord, acts: readonly Act[]): reado
   ]
 }
 
-/** Checks that the parts of the accepted roll together have all its voters. */
+/**
+ * Checks that each part of the accepted roll is there. Its registrar may have sent other parts under the same
+ * hash before, which prove nothing.
+ */
 function rollParts({ roll }: ElectionRecord, acts: readonly Act[]): readonly string[] {
   if (roll === undefined) return []
   const [hash, registrar] = [toHex(roll.hash), toHex(roll.registrar)]
   const parts = new Map<number, number>()
-  for (const { by, roll: part } of acts)
-    if (by?.publicKey === registrar && part?.hash === hash && part.index !== undefined)
-      parts.set(part.index, part.voters ?? 0)
+  for (const { by, roll: part } of acts) {
+    if (by?.publicKey !== registrar || part?.hash !== hash || part.index === undefined) continue
+    const voters = Math.min(CHUNK_ENTRIES, roll.voters - part.index * CHUNK_ENTRIES)
+    if (part.voters === voters) parts.set(part.index, voters)
+  }
   const missing = roll.voters - [...parts.values()].reduce((sum, voters) => sum + voters, 0)
   return missing === 0 ? [] : [`parts of the roll with ${counted(missing, 'voter')}`]
 }

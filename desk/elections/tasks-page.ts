@@ -110,6 +110,7 @@ export function awaitedHtml(
   const { names, needed, until } = awaited
   const time = until === 0 ? '' : dateText(texts, until)
   if (names.length === 0) {
+    if (id === 'result') return undefined
     if (id === 'exchange') return html`<p class="quiet">${texts.enrolment.exchangeUntil(time)}</p>`
     const isOpen = situation.election?.record.phase === 'open'
     return html`<p class="quiet">${isOpen ? t.until(time) : t.from(time)}</p>`

@@ -237,12 +237,13 @@ export class DecryptionGate {
     const isRestored = restoredAt !== undefined && draft.closesAt <= restoredAt
     if (voters >= minVoters && !isRestored) return true
     if (await decryptions.isAllowed(decryption, hash)) return true
-    const reason = voters < minVoters ? 'few-voters' : 'restored'
+    // A restore comes first, because the operator also sees the number of voters.
+    const reason = isRestored ? 'restored' : 'few-voters'
     const closedAt = new Date(draft.closesAt).toISOString()
     this.#wait(record, { ...rest, name: draft.name, closedAt, reason })
     this.#tell(election, 'warn', WAITING_TEXTS[reason], {
       voters,
-      ...(reason === 'few-voters' ? { minVoters } : {}),
+      ...(voters < minVoters ? { minVoters } : {}),
       command: `psephos trustee allow ${election} --home ${decryptions.home}`,
     })
     return false

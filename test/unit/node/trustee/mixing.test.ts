@@ -118,6 +118,15 @@ describe('trustees of an election with rankings', () => {
     assert.equal((await decryptions.recorded(waiting!))?.hash, waiting!.hash)
   })
 
+  it('T22 names the restore of its home also if few voters have voted', async () => {
+    const decryptions = memoryDecryptions()
+    const { on } = await aClosedElection({ C: { minVoters: 3, decryptions } })
+    await decryptions.markRestored(on.clock.now())
+    for (let shuffles = 0; shuffles < 2; shuffles++) await finaliseWaiting(on)
+    const [waiting] = await decryptions.waiting()
+    assert.deepEqual([waiting?.reason, waiting?.voters], ['restored', 2])
+  })
+
   const LIES: readonly (readonly [string, number, (mixing: Mixing) => Mixing, RegExp])[] = [
     [
       'too few trustees have shuffled',

@@ -15,6 +15,9 @@ type Frames = AsyncIterable<{ subarray(): Uint8Array }>
 
 /** Members of gossipsub's class that are missing from its published interface. */
 export interface Reading {
+  /** Gossipsub adds a peer before it reads from the peer's stream. */
+  readonly peers: ReadonlyMap<PeerName, object>
+  readonly streamsInbound: ReadonlyMap<PeerName, { readonly rawStream: Stream }>
   /** Calls `pipePeerReadStream` before it returns, unless the peer has left. */
   createInboundStream(peer: object, stream: Stream): void
   pipePeerReadStream(peer: object, frames: Frames): Promise<void>
@@ -68,6 +71,7 @@ export function meterFrames(
       streams.delete(stream)
       if (streams.size === 0) waiting.delete(from)
       if (isFull() || --framesLeft < 0) return
+      if (!pubsub.peers.has(from)) return stream.abort(new NetworkError('unreachable', 'the peer has left'))
       const bytes = frame.subarray()
       unread -= prefixBytes(bytes.length) + bytes.length
       if (unread === 0) pieces = 0
@@ -79,8 +83,30 @@ export function meterFrames(
   const create = pubsub.createInboundStream.bind(pubsub)
   const read = pubsub.pipePeerReadStream.bind(pubsub)
   pubsub.createInboundStream = (peer, stream) => {
-    pubsub.pipePeerReadStream = (_, frames) => read(peer, metered(String(peer), stream, frames))
+    const from = String(peer)
+    const current = (): Stream | undefined => pubsub.streamsInbound.get(from)?.rawStream
+    const replaced = current()
+    pubsub.pipePeerReadStream = (_, frames) =>
+      read(
+        peer,
+        metered(
+          from,
+          stream,
+          withoutLateErrors(frames, () => current() === stream),
+        ),
+      )
     create(peer, stream)
+    // Gossipsub closes only its own half, and would read on.
+    replaced?.abort(new NetworkError('unreachable', 'a newer gossip stream replaces this one'))
+  }
+}
+
+/** Gossipsub removes a peer at an error of any of its streams, even if the peer has a newer one. */
+async function* withoutLateErrors(frames: Frames, isCurrent: () => boolean): Frames {
+  try {
+    yield* frames
+  } catch (error) {
+    if (isCurrent()) throw error
   }
 }
 

@@ -16,6 +16,7 @@ import { fromHex, sha256HexOf, toHex, utf8 } from '../base/index.ts'
 import { createDeadline } from './deadline.ts'
 import { meterFrames, type Reading } from './gossip-frames.ts'
 import { type Opening, separateOpenings } from './gossip-openings.ts'
+import { capMessageTables, forgetLeavers, type Tables } from './gossip-tables.ts'
 import { hearKeptCopies, type Receiving } from './kept-copies.ts'
 import * as limits from './limits.ts'
 import { topicName } from './names.ts'
@@ -169,10 +170,12 @@ function gossipOptions(
 }
 
 /** Members of gossipsub's class that are missing from its published interface. */
-export interface Validating extends Sending, Receiving, Opening, Reading {
+export interface Validating extends Sending, Receiving, Opening, Reading, Tables {
   reportMessageValidationResult(id: string, from: PeerName, result: TopicValidatorResult): void
   readonly backoff: Memory
-  readonly score: { readonly deliveryRecords: Memory }
+  readonly components: Sending['components'] & Tables['components']
+  readonly seenCache: Receiving['seenCache'] & Tables['seenCache']
+  readonly score: Tables['score'] & { readonly deliveryRecords: Memory }
 }
 
 interface Memory {
@@ -234,6 +237,8 @@ export function createGossip(
   const forwarding = new Set<ReturnType<typeof setTimeout>>()
 
   separateOpenings(pubsub)
+  forgetLeavers(pubsub)
+  capMessageTables(pubsub)
   const takeTurn = shareThread(isKept)
   meterFrames(pubsub, takeTurn, onBroken)
   detachMessages(pubsub)

@@ -22,6 +22,8 @@ function aReader(isKept: boolean, msPerFrame = 0) {
   let source: AsyncIterable<Uint8Array>
   let done = Promise.resolve()
   const pubsub: Reading = {
+    peers: new Map([[String({}), {}]]),
+    streamsInbound: new Map(),
     createInboundStream: (peer) => {
       done = pubsub.pipePeerReadStream(peer, source)
     },

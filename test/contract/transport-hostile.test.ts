@@ -231,7 +231,9 @@ describe('libp2p transport, among peers that keep to no rule', () => {
       frame(...field(2, Uint8Array.from([...author, ...field(2, Uint8Array.of(data)), ...field(4, topic)])))
     const peer = await dial(transport, node)
     assert.equal(peer, nameOf(node))
-    const stream = await node.libp2p.getConnections()[0]!.newStream('/meshsub/1.2.0')
+    const streams = node.pubsub!.streamsOutbound
+    await eventually('the raw peer has its gossip stream', () => streams.has(transport.self))
+    const stream = streams.get(transport.self)!.rawStream as Stream
     stream.send(message(1, ...field(1, new Uint8Array(1000))))
     stream.send(message(2))
     await eventually('the message without an author is heard', () => heard.includes('2'))

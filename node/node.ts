@@ -235,10 +235,11 @@ async function start(parts: Parts): Promise<void> {
     addresses: transport.addresses(),
   })
   sync.start({
-    onMayVote: (mayVote) => agreement.allow(mayVote),
-    onCaughtUp: (isCaughtUp) => {
-      recheck.allow(isCaughtUp)
-      trustee?.allow(isCaughtUp)
+    // A faulty validator can prolong catching up, so nothing with a deadline waits for that.
+    onMayVote: (mayVote) => {
+      agreement.allow(mayVote)
+      recheck.allow(mayVote)
+      trustee?.allow(mayVote)
     },
     onNode: async (peer, signal) => {
       if (await agreement.askForOwnVote(peer, signal)) await recovery?.ask(peer, signal)

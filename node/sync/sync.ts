@@ -38,7 +38,6 @@ import { Standings } from './standings.ts'
 /** The parts of the node that sync drives. */
 export interface SyncListener {
   readonly onMayVote: (mayVote: boolean) => void
-  readonly onCaughtUp: (isCaughtUp: boolean) => void
   /** Asks a peer that is a node for further information that this node needs before it votes. */
   readonly onNode: (peer: PeerName, signal: AbortSignal) => Promise<void>
 }
@@ -228,7 +227,6 @@ export class Sync {
     this.#isCaughtUp = isCaughtUp
     const height = this.#dependencies.chain.height()
     this.#dependencies.logger.info(isCaughtUp ? 'caught up' : 'catching up', { height })
-    this.#listener?.onCaughtUp(isCaughtUp)
   }
 
   async #askStatus(): Promise<void> {

@@ -105,7 +105,7 @@ export class Trustee {
     await this.#publications.stop()
   }
 
-  /** Allows or forbids the trustee to act. It must not act while its node catches up, because the node then sees outdated states. By default it is allowed. */
+  /** Allows or forbids the trustee to act, because its node may see outdated states. By default it is allowed. */
   allow(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
     this.look()

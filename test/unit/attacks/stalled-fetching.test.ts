@@ -13,7 +13,7 @@ import {
 } from '../../../network/index.ts'
 import { SILENT, sleep } from '../../../node/index.ts'
 import { BLOCKS_TIMEOUT_MS, START_WAIT_MS } from '../../../node/limits.ts'
-import { signAs } from '../../support/ledger-builders.ts'
+import { aDraft, aPreparation, aRoll, signAs } from '../../support/ledger-builders.ts'
 import type { MemoryTransport } from '../../support/memory-transport.ts'
 import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../../support/node-network.ts'
 
@@ -159,5 +159,25 @@ describe('T30 a faulty validator that serves old blocks and claims more', () => 
     const { heartbeatMs, roundTimeoutMs } = network.genesis.parameters
     const limitMs = BLOCKS_TIMEOUT_MS + START_WAIT_MS + heartbeatMs + roundTimeoutMs
     await network.runUntil(hasSignedAbove(from), limitMs, 'a vote')
+  })
+
+  it('does not keep the trustee of a validator that restarts silent', async () => {
+    await aLaggingValidator(async () => {
+      await network.stop(2)
+      const { genesis, networkId, clock } = network
+      const times = { opensAt: clock.now() + 600_000, closesAt: clock.now() + 700_000 }
+      const draft = aDraft({
+        ...times,
+        mandatoryTrustees: [],
+        trustees: genesis.trustees,
+        trusteeThreshold: 3,
+      })
+      await network.submit(0, aPreparation(networkId, draft, aRoll(3)).draft)
+    }, 6000)
+    await startKeepingAll(2)
+    const { pool } = network.running.get(2)!.node
+    const hasAnswered = (): boolean =>
+      pool.candidates(10, FAR).some(({ transaction }) => transaction.kind === 'ceremonyCertificate')
+    await network.runUntil(hasAnswered, 2 * BLOCKS_TIMEOUT_MS, 'its certificate')
   })
 })

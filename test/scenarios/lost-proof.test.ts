@@ -15,6 +15,7 @@ describe('a validator that has dropped proven blocks', () => {
     const { failures } = await network.start(VALIDATOR)
 
     // One peer holds the request for block 1, so that the next peer is asked for blocks 2 and 3.
+    // That one withholds block 1, too.
     let isHeld = false
     async function* hold(): AsyncGenerator<Uint8Array> {
       isHeld = true
@@ -26,10 +27,10 @@ describe('a validator that has dropped proven blocks', () => {
     const shown: { readonly from: number; readonly to: number }[] = []
     const cheat = await aPeer(hub, 'cheat', made, (from, request, signal) => {
       shown.push(rangeOf(request))
-      return honestly(made)(from, request, signal)
+      return rangeOf(request).from === 1 ? hold() : honestly(made)(from, request, signal)
     })
     await network.run(HOLD_MS / 2)
-    assert.deepEqual(shown, [{ from: 2, to: 4 }])
+    assert.deepEqual(shown[0], { from: 2, to: 4 })
 
     // Both leave. Without block 1, the fetch ends and drops the other two.
     await cheat.stop()

@@ -43,6 +43,7 @@ export interface MergeFault {
     | 'entries-unusable'
     | 'log-in-used'
     | 'ticket-shared'
+    | 'key-shared'
     | 'other-group'
     | 'group-full'
     | 'ballots-needed'

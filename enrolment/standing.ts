@@ -48,7 +48,7 @@ type Conflict =
 
 /** A conflict between entries, with the names of the people concerned. */
 export interface ConflictFault {
-  readonly code: Conflict
+  readonly code: Conflict | 'key-shared'
   readonly detail: string
   readonly people: readonly string[]
 }
@@ -70,6 +70,11 @@ const DETAILS: Readonly<Record<Conflict, string>> = {
   'ticket-shared':
     'they have handed in a ticket that another person has handed in, too, so they are not on the roll',
 }
+
+const KEY_SHARED =
+  'the first person is on the roll with a key that an earlier log-in of the second lists, and may have ' +
+  'copied it. Before you sign, ask both whose key it is. If it belongs to the second, that person must not ' +
+  'vote with it, and needs another key or a letter'
 
 /** Returns at most one entry for each person, in the order of the list, and the conflicts with the names of people. */
 export function standingEntries(
@@ -103,7 +108,28 @@ export function standingEntries(
     const people = conflicts.filter((one) => one.code === code).map(({ name }) => name)
     return people.length === 0 ? [] : [{ code, people, detail: DETAILS[code] }]
   })
-  return { standing: chosen.filter((one) => !losers.has(one)), faults }
+  const standing = chosen.filter((one) => !losers.has(one))
+  return { standing, faults: [...sharedKeys(standing, entries), ...faults] }
+}
+
+/**
+ * Finds keys on the roll that any entry of another person lists with an older token. Each pair of people has its own
+ * note, so helpers cannot hide a name in a long list.
+ */
+function sharedKeys(standing: readonly Held[], entries: readonly Found[]): readonly ConflictFault[] {
+  const listing = grouped(entries, ({ listed }) => new Set(listed))
+  return standing.flatMap((holder) => {
+    const earlier = countingIn(holder)
+      .flatMap((key) => listing.get(key) ?? [])
+      .filter(({ person, issuedAt }) => person.place !== holder.person.place && issuedAt < holder.issuedAt)
+    return [...grouped(earlier, ({ person }) => [person.place])]
+      .sort(([a], [b]) => a - b)
+      .map(([, own]) => ({
+        code: 'key-shared',
+        detail: KEY_SHARED,
+        people: [holder.person.name, own[0]!.person.name],
+      }))
+  })
 }
 
 /** Joins the copies of an entry. Its time is the latest one that most desks reach, so one desk cannot move it. */

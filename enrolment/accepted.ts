@@ -7,7 +7,7 @@ import { fromHex } from '../base/index.ts'
 import type { Count } from './counts.ts'
 import type { Enrollee, Merged, MergedChoices, MergeFault } from './merge.ts'
 import type { Listed } from './people.ts'
-import type { Found } from './standing.ts'
+import { type Found, grouped } from './standing.ts'
 import { exchangesOf } from './terms.ts'
 
 /** The people on an accepted roll. */
@@ -29,7 +29,7 @@ const DETAILS = {
  * on these rolls.
  */
 export function withAcceptedRolls(
-  { merged, counts }: MergedChoices,
+  { merged, unusable, counts }: MergedChoices,
   accepted: ReadonlyMap<string, string>,
   hashOf: (roll: readonly Enrollee[]) => string,
 ): Merged & { readonly acceptedEntries: readonly Found[] } {
@@ -38,6 +38,7 @@ export function withAcceptedRolls(
   const exchanges = exchangesOf(terms)
   const all = [...counts()]
   const own = all[0]!.entries
+  const isTaken = takenFrom(unusable, own)
   const rolls = new Map(merged.rolls)
   const named = new Map<string, Named>()
   /** Leaves out the people of accepted groups, as the signers of a later group did. */
@@ -51,7 +52,7 @@ export function withAcceptedRolls(
       const whole = count.entries.filter((entry) => keyIn(election, entry) !== undefined)
       const lists = [whole, withoutOtherGroups(election, whole)]
       const entries = lists.find((list) => hashOf(rollOf(election, list)) === hash)
-      return entries === undefined ? [] : [{ ...count, entries }]
+      return entries === undefined || entries.some(isTaken) ? [] : [{ ...count, entries }]
     })
     return namedRoll(election, own, desks.length, matching)
   }
@@ -77,6 +78,20 @@ export function withAcceptedRolls(
     ...faultOf('ticket-shared', new Set([...named.values()].flatMap(withoutKey))),
   ]
   return { ...merged, rolls, faults, acceptedEntries: [...named.values()].flatMap(({ entries }) => entries) }
+}
+
+/**
+ * Returns a test for entries that took a key from an older, unusable entry. Such an entry loses in the count of
+ * all files (`own`), but can win in a count that leaves out an honest desk.
+ */
+function takenFrom(unusable: readonly Found[], own: readonly Found[]): (entry: Found) => boolean {
+  const owners = grouped(unusable, ({ listed }) => listed)
+  const nonces = new Map(own.map(({ person, nonce }) => [person, nonce]))
+  return ({ person, nonce, tickets, issuedAt }) =>
+    nonces.get(person) !== nonce &&
+    tickets
+      .flatMap(({ credential }) => owners.get(credential) ?? [])
+      .some((owner) => owner.person !== person && owner.issuedAt < issuedAt)
 }
 
 function withoutKey({ entries, claimants }: Named): readonly Listed[] {

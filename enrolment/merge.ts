@@ -81,6 +81,8 @@ export interface MergeSteps {
 /** The merged files, and what other choices of files give. */
 export interface MergedChoices {
   readonly merged: Merged
+  /** Entries that most desks hold, but without a usable ticket. */
+  readonly unusable: readonly Found[]
   /** See {@link countsOf}. */
   counts(): Iterable<Count>
   /** The entries of `merged` and of accepted rolls whose ballots at most half of the desks hold. */
@@ -155,7 +157,11 @@ export async function mergeChoices(
     sourcePaths.push(path)
   }
   const { valid } = judge
-  const { standing, faults: conflicts } = standingEntries(heldIn(valid, [...files.keys()]), files.length)
+  const {
+    standing,
+    unusable,
+    faults: conflicts,
+  } = standingEntries(heldIn(valid, [...files.keys()]), files.length)
   const { kept, dropped } = capGroups(standing, terms)
   faults.push(...conflicts, ...withoutRoom(dropped))
   for (const [file, { registrar }] of heads.entries()) faults.push(...missingIn(file, registrar, kept))
@@ -171,6 +177,7 @@ export async function mergeChoices(
   }
   return {
     merged,
+    unusable,
     counts: () => countsOf(valid, sources, (all) => capGroups(all, terms).kept),
     lone: (accepted) =>
       terms.exchanges.length === 0 ? [] : loneAmong([...kept, ...accepted], valid, files.length),

@@ -76,11 +76,16 @@ const KEY_SHARED =
   'copied it. Before you sign, ask both whose key it is. If it belongs to the second, that person must not ' +
   'vote with it, and needs another key or a letter'
 
-/** Returns at most one entry for each person, in the order of the list, and the conflicts with the names of people. */
-export function standingEntries(
-  entries: readonly Found[],
-  desks: number,
-): { readonly standing: readonly Found[]; readonly faults: readonly ConflictFault[] } {
+interface Standing {
+  /** At most one entry for each person, in the order of the list. */
+  readonly standing: readonly Found[]
+  /** Entries that most desks hold, and that would count if they had a usable ticket. */
+  readonly unusable: readonly Found[]
+  readonly faults: readonly ConflictFault[]
+}
+
+/** Decides which entries count, and names the people with conflicts. */
+export function standingEntries(entries: readonly Found[], desks: number): Standing {
   const ofPeople = [...grouped(entries, ({ person }) => [person.place])].sort(([a], [b]) => a - b)
   const conflicts: { readonly code: Conflict; readonly name: string }[] = []
   const chosen: Held[] = []
@@ -109,7 +114,7 @@ export function standingEntries(
     return people.length === 0 ? [] : [{ code, people, detail: DETAILS[code] }]
   })
   const standing = chosen.filter((one) => !losers.has(one))
-  return { standing, faults: [...sharedKeys(standing, entries), ...faults] }
+  return { standing, unusable, faults: [...sharedKeys(standing, entries), ...faults] }
 }
 
 /**
@@ -232,7 +237,11 @@ function countingIn({ tickets }: Held): readonly string[] {
   return tickets.map(({ credential }) => credential)
 }
 
-function grouped<T, K>(all: readonly T[], keysOf: (one: T) => Iterable<K>): ReadonlyMap<K, readonly T[]> {
+/** Groups items by their keys. An item can have several. */
+export function grouped<T, K>(
+  all: readonly T[],
+  keysOf: (one: T) => Iterable<K>,
+): ReadonlyMap<K, readonly T[]> {
   const groups = new Map<K, T[]>()
   for (const one of all)
     for (const key of keysOf(one)) {

@@ -116,7 +116,10 @@ export const MAX_STREAMS_PER_CONNECTION = 256
 export const MAX_STATEMENT_BYTES = 128
 
 // ---- gossip --------------------------------------------------------------------------------------------------------------------
-/** One gossip frame. It carries several messages in the answer to an IWANT request. A peer that exceeds it loses its connection for a moment. */
+/**
+ * Maximum size of a received gossip frame. A peer that exceeds it loses its connection for a moment. Gossipsub
+ * itself sends at most 4 MiB, and drops a larger answer to an IWANT request whole.
+ */
 export const MAX_GOSSIP_FRAME_BYTES: number = 16 * MIB
 /** Fields of one frame at all depths. Gossipsub sends at most about 40,000: 5,000 messages and 20,000 ids. */
 export const MAX_GOSSIP_FRAME_FIELDS = 50_000

@@ -141,6 +141,8 @@ export const ACCELERATED_BATCH_BYTES: number = 320 * KIB
 export const MAX_VERIFIER_BATCH = 256
 /** Batches of a thread: the current and the next one, so that it never waits for the event loop. */
 export const WORKER_BATCHES = 2
+/** Maximum batches that go before the background. The trustee waits for that work, so a flood must not stop it. */
+export const MAX_OVERTAKING_BATCHES = 8
 /** Memory for the elections that a thread remembers: 2,700 with a yes/no question, or 300 with 25 answers. An election that it has forgotten costs 0.7 ms. */
 export const MAX_WORKER_ELECTIONS_BYTES: number = 64 * MIB
 /** How often a ballot is tried if its thread dies: first with others, then alone, then alone once more. */

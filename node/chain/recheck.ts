@@ -3,7 +3,7 @@
  * honest validators have done so. This class verifies them afterwards in the background, from the lowest height on. Its progress is durable, so that it
  * continues after a restart. An invalid proof means that more than a third of the validators is faulty, and stops the node.
  *
- * It has the lowest priority: it works only while the node is caught up, and the verifier takes its ballots only when no others wait.
+ * It has the lowest priority: it works only while the node has all proven blocks, and other ballots go first.
  */
 import { assert } from '../../base/index.ts'
 import { beleniosElection, decodeBlock, decodeSparingWithId, type FindBelenios } from '../../ledger/index.ts'

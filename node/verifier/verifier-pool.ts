@@ -15,6 +15,7 @@ import {
   ACCELERATED_BATCH_BYTES,
   MAX_BALLOT_TRIES,
   MAX_LIFELESS_THREADS,
+  MAX_OVERTAKING_BATCHES,
   MAX_VERIFIER_BATCH,
   MAX_VERIFIER_JOBS,
   VERIFIER_BATCH_MS,
@@ -99,6 +100,8 @@ class VerifierPool implements BallotVerifier {
   #ballotMs = 1
   /** Threads that died since the last result. */
   #lifeless = 0
+  /** Batches that went before the waiting ballots of the background. */
+  #overtaken = 0
   #isStopped = false
 
   constructor(options: VerifierPoolOptions) {
@@ -192,11 +195,15 @@ class VerifierPool implements BallotVerifier {
 
   /** The next batch of the most urgent ballots. A thread that is busy gets only a full or urgent one, because more ballots may come until it is free. */
   #nextItems(isBusy: boolean): readonly Item[] {
-    const urgency = URGENCIES.find((one) => this.#queues[one].length > 0)
-    if (urgency === undefined) return []
+    const first = URGENCIES.find((one) => this.#queues[one].length > 0)
+    if (first === undefined) return []
+    const isOverdue = first !== 'urgent' && this.#overtaken >= MAX_OVERTAKING_BATCHES
+    const urgency = isOverdue && this.#queues.background.length > 0 ? 'background' : first
     const queue = this.#queues[urgency]
     const { count, isFull } = batchOf(queue, Math.floor(VERIFIER_BATCH_MS / this.#ballotMs))
-    if (isBusy && !isFull && urgency !== 'urgent') return []
+    if (isBusy && !isFull && urgency !== 'urgent' && !isOverdue) return []
+    if (urgency === 'background' || this.#queues.background.length === 0) this.#overtaken = 0
+    else this.#overtaken++
     const items = queue.splice(0, count)
     for (const item of items) item.isUnderWay = true
     return items

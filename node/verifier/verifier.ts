@@ -29,7 +29,10 @@ export function ballotJob(
   return { election, ballot: transaction.ballot, encoded, id, accelerator, wantsAccelerator }
 }
 
-/** `urgent` jobs block a proposal: they go before all others and are never refused. `background` jobs run only when there are no others. */
+/**
+ * `urgent` jobs block a proposal: they go before all others and are never refused. `background` jobs come last,
+ * but the threads' pool gives them a small share while `normal` ones keep coming.
+ */
 export type Urgency = 'urgent' | 'normal' | 'background'
 
 export interface BallotVerifier {

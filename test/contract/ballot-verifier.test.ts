@@ -4,8 +4,9 @@ import { strict as assert } from 'node:assert'
 import { AssertionFailure } from '../../base/index.ts'
 import { type Election, encodeAnyBallot } from '../../election/index.ts'
 import { SILENT } from '../../node/index.ts'
-import { MAX_LIFELESS_THREADS } from '../../node/limits.ts'
+import { MAX_LIFELESS_THREADS, MAX_OVERTAKING_BATCHES } from '../../node/limits.ts'
 import { type Meter, NO_METER } from '../../node/meter.ts'
+import type { BallotJob } from '../../node/verifier/verifier.ts'
 import { createVerifierPool } from '../../node/verifier/verifier-pool.ts'
 import { accelerated, anElectionNamed, ballotsOf, jobsOf, spoiled } from '../support/ballot-jobs.ts'
 import { createInlineVerifier } from '../support/inline-verifier.ts'
@@ -30,6 +31,24 @@ testBallotVerifier('in a thread of its own', (maxJobs) =>
 )
 
 describe('threads that verify ballots', () => {
+  it('verify the past although other ballots keep coming', async () => {
+    const pool = createVerifierPool({ threads: 1, logger, onFailure, program })
+    const election = anElectionNamed('flooded')
+    const [past, ...flood] = jobsOf(election, ballotsOf(election, 5))
+    const limit = 20 * MAX_OVERTAKING_BATCHES
+    let isDone = false
+    let sent = 0
+    const keepSending = async (job: BallotJob): Promise<void> => {
+      while (!isDone && sent++ < limit) await pool.verify([{ ...job, id: `copy ${sent}` }], 'normal')
+    }
+    const sending = flood.map(keepSending)
+    await pool.verify([past!], 'background')
+    isDone = true
+    await Promise.all(sending)
+    await pool.stop()
+    assert.ok(sent < limit, `${sent} ballots went first`)
+  })
+
   it('verify a ballot once when it is asked for twice, as urgently as the more urgent asks', async () => {
     const pool = createVerifierPool({ threads: 1, logger, onFailure, program })
     const election = anElectionNamed('twice')

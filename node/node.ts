@@ -215,7 +215,7 @@ function afterCommit(parts: Parts, committed: Committed): void {
   parts.heights.afterCommit(committed)
   parts.agreement.afterCommit(committed)
   parts.sync.afterCommit()
-  parts.recheck.afterCommit(committed)
+  parts.recheck.afterCommit()
   parts.trustee?.look()
   announceBlock(committed, parts, parts.publish)
 }

@@ -11,7 +11,7 @@ import type { ChainStore } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { RECHECK_BALLOTS, RECHECK_BLOCKS, SYNC_PROGRESS_MS } from '../limits.ts'
 import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
-import type { Committed, CommonParts } from './chain.ts'
+import type { CommonParts } from './chain.ts'
 import { unproven } from './divergence.ts'
 
 export interface RecheckDependencies extends Omit<CommonParts, 'transport'> {
@@ -36,8 +36,9 @@ export class Recheck {
     })
   }
 
-  afterCommit({ block }: Committed): void {
-    if (block.areProofsDeferred) this.#startIfBehind()
+  /** Any block can leave work: one that is stored while progress is being saved does not count as verified. */
+  afterCommit(): void {
+    this.#startIfBehind()
   }
 
   allow(isAllowed: boolean): void {

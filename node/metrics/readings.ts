@@ -110,7 +110,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   network_peers: one('Connected nodes.', ({ report }) => report.peers.length),
   network_clients: one('Other connections: voters, auditors, commands.', ({ report }) => report.clients),
 
-  sync_catching_up: one('1 while this node fetches missing blocks and does not vote.', ({ report }) =>
+  sync_catching_up: one('1 while this node fetches missing blocks.', ({ report }) =>
     Number(report.isCatchingUp),
   ),
   sync_blocks_behind: one(

@@ -4,6 +4,7 @@ import { strict as assert } from 'node:assert'
 import { toHex } from '../../base/index.ts'
 import { ballotId } from '../../election/index.ts'
 import type { Transaction } from '../../ledger/index.ts'
+import { sleep } from '../../node/index.ts'
 import { createChainBoard } from '../../node/trustee/board.ts'
 import type { BallotVerifier } from '../../node/verifier/verifier.ts'
 import { createInlineVerifier } from '../support/inline-verifier.ts'
@@ -67,6 +68,27 @@ const verifiedTo = ({ node }: TestNode): number => node.diagnostics().proofsVeri
 
 describe('the proofs of ballots that came with a certificate', function () {
   this.timeout(120_000)
+
+  it('are verified to the head also if a block is stored while their progress is saved', async () => {
+    const { network, made } = await aStage()
+    const { database } = network.disks[VALIDATOR]!
+    const head = made.chain.state.head.height
+    let release: (() => void) | undefined
+    const write: typeof database.write = async (batch) => {
+      const [only] = batch
+      const isLastMark = batch.length === 1 && only?.type === 'put' && Math.max(...only.value) === head
+      if (isLastMark && release === undefined) await new Promise<void>((resolve) => (release = resolve))
+      else if (release !== undefined) {
+        release()
+        await sleep(network.clock, 5)
+      }
+      await database.write(batch)
+    }
+    const node = await network.start(VALIDATOR, { database: { ...database, write } })
+    await network.runUntil(() => release !== undefined, 60_000, 'the last progress')
+    made.extend([])
+    await network.runUntil(() => verifiedTo(node) === head + 1, 60_000, 'the next block')
+  })
 
   it('are verified once the head is reached, each once, in the background', async () => {
     const { network, made, ballots } = await aStage()

@@ -10,7 +10,7 @@ export type Translations = Readonly<Record<string, Readonly<Record<string, strin
 /** Bytes of a file with translations: a long ballot in thirty languages. */
 export const TRANSLATIONS_BYTES_MAX: number = 256 * 1024
 
-const LINE = /(?:^|\n+)Translations: ([0-9a-f]{64})\s*$/
+const LINE = /(?:^|\n)Translations: ([0-9a-f]{64})\s*$/
 
 /** Encodes translations, and returns the description that certifies them. */
 export function certifyTranslations(
@@ -24,10 +24,12 @@ export function certifyTranslations(
 
 /** Splits a description into the text for people, and the name of the file with translations if there is one. */
 export function readDescription(description: string): { readonly text: string; readonly file?: string } {
-  const hash = LINE.exec(description)?.[1]
-  return hash === undefined
-    ? { text: description }
-    : { text: description.replace(LINE, ''), file: `${hash}.json` }
+  const found = LINE.exec(description)
+  if (found === null) return { text: description }
+  // A pattern for several line breaks would take quadratic time.
+  let end = found.index
+  while (description[end - 1] === '\n') end--
+  return { text: description.slice(0, end), file: `${found[1]}.json` }
 }
 
 /** Returns the translations in a file. Undefined if it is not the one of this name, or has another form. */

@@ -7,7 +7,7 @@ import { fromHex } from '../base/index.ts'
 import type { Count } from './counts.ts'
 import type { Enrollee, Merged, MergedChoices, MergeFault } from './merge.ts'
 import type { Listed } from './people.ts'
-import { type Found, grouped } from './standing.ts'
+import { type Found, grouped, sharedKeys } from './standing.ts'
 import { exchangesOf } from './terms.ts'
 
 /** The people on an accepted roll. */
@@ -29,7 +29,7 @@ const DETAILS = {
  * on these rolls.
  */
 export function withAcceptedRolls(
-  { merged, unusable, counts }: MergedChoices,
+  { merged, unusable, verified, counts }: MergedChoices,
   accepted: ReadonlyMap<string, string>,
   hashOf: (roll: readonly Enrollee[]) => string,
 ): Merged & { readonly acceptedEntries: readonly Found[] } {
@@ -72,12 +72,17 @@ export function withAcceptedRolls(
     if (!accepted.has(election)) for (const { person } of whole) if (!on.has(person)) leftOut.add(person)
     rolls.set(election, roll)
   }
+  const acceptedEntries = [...named.values()].flatMap(({ entries }) => entries)
   const faults = [
-    ...merged.faults,
+    ...withoutRepeats([...sharedKeys(acceptedEntries, verified), ...merged.faults]),
     ...faultOf('other-group', leftOut),
     ...faultOf('ticket-shared', new Set([...named.values()].flatMap(withoutKey))),
   ]
-  return { ...merged, rolls, faults, acceptedEntries: [...named.values()].flatMap(({ entries }) => entries) }
+  return { ...merged, rolls, faults, acceptedEntries }
+}
+
+function withoutRepeats(faults: readonly MergeFault[]): readonly MergeFault[] {
+  return [...new Map(faults.map((fault) => [JSON.stringify(fault), fault])).values()]
 }
 
 /**

@@ -183,6 +183,8 @@ export class EnrolmentDesk {
       const kept = { ...entry, tickets: withoutOthers(entry.tickets, tickets.value) }
       const isTold = onEntry !== undefined
       const arrivedAt = Math.floor(now() / 1000)
+      // Verifying the token can take seconds, and an export after the end counts as final.
+      this.#requireOpen(LATE_ENTRY_MS)
       const entered = await book.enter({ entry: kept, nonce, place, at, arrivedAt, isTold })
       if (entered === 'new') onEntry?.(entryId(nonce, entry))
       else if (entered !== 'same') throw REFUSED[entered]

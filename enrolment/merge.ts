@@ -83,6 +83,8 @@ export interface MergedChoices {
   readonly merged: Merged
   /** Entries that most desks hold, but without a usable ticket. */
   readonly unusable: readonly Found[]
+  /** The entries of all files whose log-ins are verified. */
+  readonly verified: readonly Found[]
   /** See {@link countsOf}. */
   counts(): Iterable<Count>
   /** The entries of `merged` and of accepted rolls whose ballots at most half of the desks hold. */
@@ -178,6 +180,7 @@ export async function mergeChoices(
   return {
     merged,
     unusable,
+    verified: valid,
     counts: () => countsOf(valid, sources, (all) => capGroups(all, terms).kept),
     lone: (accepted) =>
       terms.exchanges.length === 0 ? [] : loneAmong([...kept, ...accepted], valid, files.length),

@@ -73,8 +73,8 @@ const DETAILS: Readonly<Record<Conflict, string>> = {
 
 const KEY_SHARED =
   'the first person is on the roll with a key that an earlier log-in of the second lists, and may have ' +
-  'copied it. Before you sign, ask both whose key it is. If it belongs to the second, that person must not ' +
-  'vote with it, and needs another key or a letter'
+  'copied it. Before you sign, or strike off one of them, ask both whose key it is. If it belongs to the ' +
+  'second, that person must not vote with it, and needs another key or a letter'
 
 interface Standing {
   /** At most one entry for each person, in the order of the list. */
@@ -121,7 +121,7 @@ export function standingEntries(entries: readonly Found[], desks: number): Stand
  * Finds keys on the roll that any entry of another person lists with an older token. Each pair of people has its own
  * note, so helpers cannot hide a name in a long list.
  */
-function sharedKeys(standing: readonly Held[], entries: readonly Found[]): readonly ConflictFault[] {
+export function sharedKeys(standing: readonly Found[], entries: readonly Found[]): readonly ConflictFault[] {
   const listing = grouped(entries, ({ listed }) => new Set(listed))
   return standing.flatMap((holder) => {
     const earlier = countingIn(holder)
@@ -233,7 +233,7 @@ function byDesks(a: Held, b: Held): number {
   return Number(b.isCommon) - Number(a.isCommon)
 }
 
-function countingIn({ tickets }: Held): readonly string[] {
+function countingIn({ tickets }: Found): readonly string[] {
   return tickets.map(({ credential }) => credential)
 }
 

@@ -98,7 +98,7 @@ groups:
           summary: The node at {{ $labels.instance }} is {{ $value }} blocks behind the others.
           description: >-
             After a start that is normal, and the number falls. If it does not, look at the log for `a peer`, at the disk (dashboard "psephos: storage") and at the processor. Until
-            it has caught up, its validator does not vote.
+            it has caught up, its validator may not vote yet.
 
       - alert: PsephosReleaseTooOld
         expr: psephos_protocol_decided_version > psephos_protocol_known_version

@@ -133,10 +133,17 @@ async function upgrade(stage: Stage): Promise<void> {
 }
 
 async function assertOldClientStops(old: Stage, { ranked }: Ids): Promise<void> {
-  const line = voting(ranked, letterOf('ranked', 1), '[[1,2,3]]')
-  const { exitCode, stderr } = await psephos(old.words(line), { program: old.program, limitMs: WAIT_MS })
-  assert.equal(exitCode, 1)
-  assert.match(stderr, /^error: upgrade-needed: .* protocol version 4.*install a newer one/m)
+  const errorOf = async (line: string): Promise<string> => {
+    const { exitCode, stderr } = await psephos(old.words(line), { program: old.program, limitMs: WAIT_MS })
+    assert.equal(exitCode, 1, stderr)
+    return stderr
+  }
+  const upgradeNeeded = /^error: upgrade-needed: .* protocol version 4.*install a newer one/m
+  assert.match(await errorOf(`light sync ${HOME} --store ./old-store`), upgradeNeeded)
+  // It asks two questions at once, and reports the first failure. It cannot decode the answer with the record.
+  const undecodable = /^error: untrusted-answer: .*Invalid list length/m
+  const error = await errorOf(voting(ranked, letterOf('ranked', 1), '[[1,2,3]]'))
+  assert.ok(upgradeNeeded.test(error) || undecodable.test(error), error)
 }
 
 async function finish({ young, setHour }: Releases, ids: Ids): Promise<void> {

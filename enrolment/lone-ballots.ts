@@ -1,7 +1,9 @@
 /**
  * The ballots of exchanges that no honest desk may have. An entry counts even if one desk alone holds it, and that desk
- * could withhold its ballot. To drop the entry instead would let a desk remove each voter whom another desk has missed.
- * So the maker of the rolls copies these ballots out of the evidence, into a file for the own desk (`caster.ts`).
+ * could withhold its ballot. So the registrar copies these ballots from the evidence into a file for its own
+ * desk (`caster.ts`).
+ *
+ * Such an entry must count. Otherwise, if one honest desk misses a voter, a cheating desk could remove that voter.
  */
 import { join } from 'node:path'
 import * as z from 'zod'

@@ -72,7 +72,8 @@ function waitingText({ kind, election, name, voters, closedAt, hash, reason }: W
     ].join('\n')
   const why =
     reason === 'restored'
-      ? 'This home was restored from a backup after the closing. If its trustee has decrypted another tally of this election since the backup was made, the two together reveal votes. ' +
+      ? 'This home was restored from a backup after the closing. If its trustee has decrypted another ' +
+        'tally of this election since the backup was made, the two together reveal votes. ' +
         'Check the number of voters, too: your permission also lifts trusteeMinVoters.'
       : 'Fewer voters have voted than trusteeMinVoters in node.yaml asks for. The fewer voters there are, the more the result reveals about each of them.'
   return [

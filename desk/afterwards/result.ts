@@ -58,10 +58,11 @@ async function screenOf(visit: Visit, election: ElectionVisit): Promise<Screen> 
   const figures = recordFigures(record)
   const isPaperMissing = totals !== undefined && totals.state !== 'done'
   const whyMissing = areTotalsDue(record, situation) ? t.paperMissing : t.paperNotAgreed
+  const totalsLink = html`<a href="${linkTo('totals', { election: uuid })}">${texts.elections.tasks.totals}</a>`
   return {
     ...common,
     body: html`${workReport(visit, linkTo('result', { election: uuid }))}
-${isPaperMissing ? html`<p class="panel">${whyMissing} <a href="${linkTo('totals', { election: uuid })}">${texts.elections.tasks.totals}</a></p>` : undefined}
+${isPaperMissing ? html`<p class="panel">${whyMissing} ${totalsLink}</p>` : undefined}
 ${agreed === undefined || agreed.ballots === struck ? undefined : html`<p class="panel">${texts.afterwards.totals.otherNumber(agreed.ballots, struck)}</p>`}
 ${await resultHtml(texts, figures)}
 <p><a class="button secondary" href="${linkTo('kept', { election: uuid, file: 'table' })}">${t.saveTable}</a></p>

@@ -34,8 +34,8 @@ export const ERRORS: Texts['errors'] = {
   'evidence-older':
     'Sie haben schon eine neuere Datei dieses Anmeldedienstes übernommen. Die neuere Datei gilt weiter.',
   'count-changed':
-    'Die Liste der angemeldeten Personen hat sich geändert. Es wurde nichts unterschrieben. ' +
-    'Prüfen Sie diese Seite noch einmal.',
+    'Die Liste der angemeldeten Personen oder die Hinweise dazu haben sich geändert. ' +
+    'Es wurde nichts unterschrieben. Prüfen Sie diese Seite noch einmal.',
   'terms-differ':
     'Die Anmeldedienste haben verschiedene Einstellungen, zum Beispiel andere Termine, deshalb passen ihre Dateien nicht zusammen. Sagen Sie es den Betreibern.',
   'column-missing':

@@ -31,7 +31,8 @@ export const ERRORS: Readonly<Record<string, string>> & { readonly unknown: stri
   'evidence-older':
     'You have already brought a newer file of this enrolment desk. The newer file still counts.',
   'count-changed':
-    'The list of people who have enrolled has changed. Nothing was signed. Check this page again.',
+    'The list of people who have enrolled has changed, or the notes on it have. ' +
+    'Nothing was signed. Check this page again.',
   'terms-differ':
     'The enrolment desks have different settings, such as different dates, so their files do not fit together. Tell the people who run them.',
   'column-missing':

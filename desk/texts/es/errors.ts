@@ -33,7 +33,8 @@ export const ERRORS: Texts['errors'] = {
   'evidence-older':
     'Ya ha incorporado un archivo más reciente de este servicio de inscripción. Sigue valiendo el más reciente.',
   'count-changed':
-    'La lista de personas inscritas ha cambiado. No se ha firmado nada. Revise de nuevo esta página.',
+    'La lista de personas inscritas o los avisos sobre ella han cambiado. ' +
+    'No se ha firmado nada. Revise de nuevo esta página.',
   'terms-differ':
     'Los servicios de inscripción tienen ajustes diferentes, por ejemplo otras fechas, así que sus archivos no encajan. Avise a quienes los gestionan.',
   'column-missing':

@@ -32,7 +32,8 @@ export const ERRORS: Texts['errors'] = {
   'evidence-older':
     'Vous avez déjà apporté un fichier plus récent de ce service d’inscription. Le plus récent reste valable.',
   'count-changed':
-    'La liste des personnes inscrites a changé. Rien n’a été signé. Vérifiez à nouveau cette page.',
+    'La liste des personnes inscrites ou les remarques à son sujet ont changé. ' +
+    'Rien n’a été signé. Vérifiez à nouveau cette page.',
   'terms-differ':
     'Les services d’inscription ont des réglages différents, par exemple d’autres dates, donc leurs fichiers ne vont pas ensemble. Prévenez les personnes qui les gèrent.',
   'column-missing':

@@ -12,12 +12,15 @@ import { allTrustees, type Ceremony, type CeremonyStep, networkIdOf } from '../.
 import { beleniosTool } from '../support/belenios-tool.ts'
 import { inTemporaryDirectory } from '../support/temporary-directory.ts'
 import { materialFromSeeds, materialOnChain } from '../support/trustees/material.ts'
+import { inTime } from './in-time.ts'
 import { officialRefusals } from './official-tool.ts'
 import { type NodeProcess, requireBuild, startTrustee, until } from './processes.ts'
 import { aRoll, aTown, aTrusteeHome, DRAFT, draft, type Prepared, statusOf, type Town } from './town.ts'
 
 const VALIDATORS = 4
 const LIMIT_MS = 400_000
+/** Factors for the times of the election. */
+const PATIENCE: readonly number[] = [1, 3]
 const STEPS: readonly CeremonyStep[] = ['certificates', 'commitments', 'dealings', 'keys', 'done']
 
 interface Kill {
@@ -26,43 +29,46 @@ interface Kill {
 }
 
 describe('a key ceremony whose daemons are killed', function () {
-  this.timeout(LIMIT_MS)
+  this.timeout(3 * LIMIT_MS)
   before(requireBuild)
 
   it('T23 completes with all of them, or without exactly those that returned too late', () =>
-    inTemporaryDirectory(async (directory) => {
-      const start = Date.now()
-      const town = await aTown(directory, VALIDATORS)
-      // The times of an election are fixed beforehand: a machine that starts slowly gets more of it. The last step may take a third
-      // of what is left then, and a round whose proposer was killed takes three seconds.
-      const opensIn = Math.max(30, Math.ceil((8 * (Date.now() - start)) / 1000))
-      const notary = await aTrusteeHome(town, 'Notary')
-      const court = await aTrusteeHome(town, 'Court')
-      const alone = [notary.home, court.home].map(aloneAt)
-      const nodes = Array.from({ length: VALIDATORS }, (_, i) => `node-${i + 1}`)
-      try {
-        // They look once a second, so that each step lasts long enough to be seen.
-        await Promise.all(alone.map((one) => one.start()))
-        const uuid = await draft(town, {
-          ...DRAFT,
-          trustees: [...nodes, notary.card],
-          trusteeThreshold: 3,
-          mandatoryTrustees: [court.card],
-          opensAt: `+${opensIn}s`,
-          closesAt: `+${opensIn + 6}s`,
-        })
-        const [prepared, kills] = await Promise.all([aRoll(town, uuid, 2), killAtEachStep(town, uuid, alone)])
-        await check(town, uuid, kills)
-        await compareWithSeeds(town, uuid, { Notary: notary.home, Court: court.home })
-        await vote(town, prepared)
-        await finish(town, uuid)
-        for (const one of alone) assert.equal(await one.stop(), 0)
-      } finally {
-        for (const one of alone) await one.kill()
-        await town.close()
-      }
-    }))
+    inTime(PATIENCE, (patience) => inTemporaryDirectory((directory) => holdElection(directory, patience))))
 })
+
+async function holdElection(directory: string, patience: number): Promise<boolean> {
+  const start = Date.now()
+  const town = await aTown(directory, VALIDATORS)
+  // The times of an election are fixed beforehand: a machine that starts slowly gets more of it. The last step may take a third
+  // of what is left then, and a round whose proposer was killed takes three seconds.
+  const opensIn = patience * Math.max(30, Math.ceil((8 * (Date.now() - start)) / 1000))
+  const notary = await aTrusteeHome(town, 'Notary')
+  const court = await aTrusteeHome(town, 'Court')
+  const alone = [notary.home, court.home].map(aloneAt)
+  const nodes = Array.from({ length: VALIDATORS }, (_, i) => `node-${i + 1}`)
+  try {
+    // They look once a second, so that each step lasts long enough to be seen.
+    await Promise.all(alone.map((one) => one.start()))
+    const uuid = await draft(town, {
+      ...DRAFT,
+      trustees: [...nodes, notary.card],
+      trusteeThreshold: 3,
+      mandatoryTrustees: [court.card],
+      opensAt: `+${opensIn}s`,
+      closesAt: `+${opensIn + 6 * patience}s`,
+    })
+    const [prepared, kills] = await Promise.all([aRoll(town, uuid, 2), killAtEachStep(town, uuid, alone)])
+    await check(town, uuid, kills)
+    await compareWithSeeds(town, uuid, { Notary: notary.home, Court: court.home })
+    await vote(town, prepared)
+    await finish(town, uuid)
+    for (const one of alone) assert.equal(await one.stop(), 0)
+    return true
+  } finally {
+    for (const one of alone) await one.kill()
+    await town.close()
+  }
+}
 
 /** A trustee that runs alone, killed and started again. */
 interface Alone {
@@ -180,7 +186,7 @@ async function check(town: Town, uuid: string, kills: readonly Kill[]): Promise<
 }
 
 async function vote(town: Town, { uuid, credentials }: Prepared): Promise<void> {
-  unwrap(await town.client.waitFor(uuid, ({ phase }) => phase === 'open', LIMIT_MS))
+  unwrap(await town.client.waitFor(uuid, ({ phase }) => phase !== 'frozen', LIMIT_MS))
   const casts = credentials.map((credential) => town.client.vote(uuid, credential, [[1, 0]], 6000))
   for (const cast of await Promise.all(casts)) unwrap(cast)
 }

@@ -6,33 +6,23 @@ import { join } from 'node:path'
 import { commandsOf } from '../support/document-commands.ts'
 import { ROOT } from '../support/source-files.ts'
 import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTime } from './in-time.ts'
 import { reservePorts } from './ports.ts'
-import { type CommandRun, MAIN, psephosJson, requireBuild } from './processes.ts'
+import { type CommandRun, MAIN, requireBuild } from './processes.ts'
 
-/** About a minute on a quiet machine. */
-const LIMIT_MS = 400_000
+/** Maximum time for one script. It takes about two minutes on a quiet machine. */
+const LIMIT_MS = 600_000
+/** Factors for the times of the election, which are fixed before it begins. */
+const PATIENCE: readonly number[] = [1, 3]
+/** What the commands say if the machine was too busy for those times. */
+const TOO_LATE = /not ready at its opening|opensAt|closed at/
 
 describe('founding a network', function () {
-  this.timeout(LIMIT_MS + 10_000)
+  this.timeout(PATIENCE.length * LIMIT_MS + 10_000)
   before(requireBuild)
 
   it('as the manual says leads from empty directories to an election that is counted and audited', () =>
-    inTemporaryDirectory(async (directory) => {
-      const document = readFileSync(join(ROOT, 'docs/operating.md'), 'utf8')
-      const commands = commandsOf(document, 'Four institutions found a network')
-      const documented = [...new Set(commands.match(/(?<=\/tcp\/)\d+/g))]
-      assert.equal(documented.length, 4)
-      const port = await reservePorts(documented.length)
-      const slowness = await slownessOf(directory)
-      const script = commands
-        .replace(/(?<=\/tcp\/)\d+/g, (written) => String(port + documented.indexOf(written)))
-        .replace(/(?<="\+)\d+(?=s")/g, (seconds) => String(Number(seconds) * slowness))
-      const { exitCode, stdout, stderr } = await runScript(script, directory)
-      assert.equal(exitCode, 0, `${exitCode}: ${stderr.slice(-4000)}\n${stdout.slice(-4000)}`)
-      assert.match(stdout, /^validators +4, of which 3 decide/m)
-      assert.match(stdout, /Shall the bridge be rebuilt\?\n\n.*\n.*\n +Yes +2\n +No +1\n/)
-      assert.match(stdout, /^All checks passed: 3 ballots, 3 counted;/m)
-    }))
+    inTime(PATIENCE, (patience) => inTemporaryDirectory((directory) => followManual(directory, patience))))
 
   it('in containers is done by one script, which leaves what is there as it is', () =>
     inTemporaryDirectory(async (directory) => {
@@ -44,15 +34,26 @@ describe('founding a network', function () {
     }))
 })
 
-/** Returns by how much to lengthen the times of the election, which are fixed before it begins: by one for each second that a command takes here. */
-async function slownessOf(directory: string): Promise<number> {
-  const started = Date.now()
-  const listen = ['--listen', '/ip4/127.0.0.1/tcp/7000', '--unencrypted']
-  await psephosJson(['init', '--home', join(directory, 'trial'), '--name', 'trial', ...listen])
-  return Math.ceil((Date.now() - started) / 1000)
+/** Runs the manual's commands with longer times. Returns false if the election did not wait for them. */
+async function followManual(directory: string, patience: number): Promise<boolean> {
+  const document = readFileSync(join(ROOT, 'docs/operating.md'), 'utf8')
+  const commands = commandsOf(document, 'Four institutions found a network')
+  const documented = [...new Set(commands.match(/(?<=\/tcp\/)\d+/g))]
+  assert.equal(documented.length, 4)
+  const port = await reservePorts(documented.length)
+  const script = commands
+    .replace(/(?<=\/tcp\/)\d+/g, (written) => String(port + documented.indexOf(written)))
+    .replace(/(?<="\+)\d+(?=s")/g, (seconds) => String(Number(seconds) * patience))
+  const { exitCode, stdout, stderr } = await runScript(script, directory)
+  if (TOO_LATE.test(stderr)) return false
+  assert.equal(exitCode, 0, `${exitCode}: ${stderr.slice(-4000)}\n${stdout.slice(-4000)}`)
+  assert.match(stdout, /^validators +4, of which 3 decide/m)
+  assert.match(stdout, /Shall the bridge be rebuilt\?\n\n.*\n.*\n +Yes +2\n +No +1\n/)
+  assert.match(stdout, /^All checks passed: 3 ballots, 3 counted;/m)
+  return true
 }
 
-/** Runs a script with the built `psephos` on its path; it and all it started end with the time limit. */
+/** Runs a script with the built `psephos` on its path; it and all it started end with the time limit, or when it is too late. */
 function runScript(script: string, directory: string): Promise<CommandRun> {
   const bin = join(directory, 'bin')
   mkdirSync(bin)
@@ -71,7 +72,6 @@ function runScript(script: string, directory: string): Promise<CommandRun> {
     })
     let [stdout, stderr] = ['', '']
     child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text))
-    child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text))
     const end = (): void => {
       try {
         process.kill(-(child.pid ?? 0), 'SIGKILL')
@@ -79,6 +79,11 @@ function runScript(script: string, directory: string): Promise<CommandRun> {
         // Nothing of it is left.
       }
     }
+    child.stderr.setEncoding('utf8').on('data', (text: string) => {
+      stderr += text
+      // The manual's loops would wait for good.
+      if (TOO_LATE.test(stderr)) end()
+    })
     const timer = setTimeout(end, LIMIT_MS)
     process.once('exit', end)
     child.once('error', reject)

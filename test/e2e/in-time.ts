@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 
 /** Errors of commands that ran too late. */
-const LATE = /too late|not-open|not-enrolling|not-final-in-time|wrong-phase/
+const LATE = /too late|not ready at its opening|not-open|not-enrolling|not-final-in-time|wrong-phase/
 
 /** Holds an election with each of these schedules, until one gives everybody enough time. `hold` returns false if somebody was too late, or throws what a command said. */
 export async function inTime<T>(
@@ -17,5 +17,5 @@ export async function inTime<T>(
       last = String(error)
       if (!LATE.test(last)) throw error
     }
-  assert.fail(`this machine is too busy for an election with an exchange. ${last}`)
+  assert.fail(`this machine is too busy for this election. ${last}`)
 }

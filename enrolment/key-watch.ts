@@ -47,8 +47,10 @@ export class KeyWatch {
 
   async #readNow(): Promise<void> {
     try {
-      const found = (await this.#provider.keys()).filter((key) => this.keys.add(key))
+      const found = new ProviderKeys(await this.#provider.keys()).all.filter((key) => this.keys.isNew(key))
+      // Store first, or the evidence could have an entry without the key that verifies it.
       if (found.length > 0) await this.#book.keepKeys(found)
+      for (const key of found) this.keys.add(key)
       if (this.#isDown) this.#logger.info('the identity provider answers again')
       this.#isDown = false
     } catch (error) {

@@ -46,11 +46,15 @@ export class ProviderKeys {
     for (const key of keys) this.add(key)
   }
 
-  /** Adds a key, and returns whether it is new. Secrets that providers share with their clients are left out. */
+  /** Whether `add` would take this key. Secrets that providers share with their clients are left out. */
+  isNew(key: JWK): boolean {
+    return key.kty !== 'oct' && key.use !== 'enc' && !this.#keys.has(keyId(key))
+  }
+
+  /** Adds a key, and returns whether it is new. */
   add(key: JWK): boolean {
-    const id = keyId(key)
-    if (key.kty === 'oct' || key.use === 'enc' || this.#keys.has(id)) return false
-    this.#keys.set(id, key)
+    if (!this.isNew(key)) return false
+    this.#keys.set(keyId(key), key)
     return true
   }
 

@@ -115,7 +115,9 @@ export async function leave(state: State): Promise<boolean> {
   if (!keys.keep({ ...key, contested, tried, unconfirmed, isSpent: false, desk, desks: all })) return false
   // The browser can bring this page back from its history.
   state.prepared = undefined
-  const returnTo = location.origin + location.pathname + location.search
+  // Desks refuse long addresses, and links from newsletters have long queries.
+  const language = new URLSearchParams(location.search).get('lang')?.match(/^[\w-]{1,35}$/)?.[0]
+  const returnTo = location.origin + location.pathname + (language === undefined ? '' : `?lang=${language}`)
   location.assign((await clientOf(visit)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }))
   return true
 }

@@ -98,10 +98,11 @@ function report(
   const hash = toHex(roll.hash)
   const lists = isExchanged ? '' : '--voters LIST --register REGISTER '
   const missing = registrarThreshold - signatures
+  const more = missing === 1 ? '1 more registrar' : `${missing} more registrars`
   context.say(
     accepted
       ? `The roll of election ${election} is accepted: ${voters} voters, hash ${hash}.`
-      : `The roll of election ${election} is complete; ${missing} more registrars must sign it: ` +
+      : `The roll of election ${election} is complete; ${more} must sign it: ` +
           `psephos roll sign ${election} FILE ${lists}--key REGISTRAR.key ...`,
     ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
   )

@@ -236,7 +236,7 @@ describe('the commands of a second registrar', () => {
       for (const voters of [4, 5, 4]) {
         const entries = b.aRoll(voters).toSorted((x, y) => compareCredentials(x.credential, y.credential))
         const run = await roll('publish', election, `${publicCredentialsJson(entries, false)}\n`)
-        assert.match(run.stdout, /1 more registrars must sign it/, run.stderr)
+        assert.match(run.stdout, /1 more registrar must sign it/, run.stderr)
       }
       assert.equal(b.recordOf(scene.chain, election).rolls.length, 2)
     }, NEWEST))

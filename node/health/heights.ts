@@ -47,18 +47,22 @@ export function watchHeights(
   return { afterCommit, last: () => last, slow: () => slow }
 }
 
-/** Who delayed the rounds before the last one: the proposer if at most f validators prepared, otherwise those that did not vote. */
+/**
+ * Returns the validators that delayed the rounds before the last one. That is a round's proposer, unless more
+ * than f others neither voted nor asked for the next round: a late proposal keeps honest ones from voting.
+ */
 export function lateIn(report: HeightReport, lastRound: number, n: number): readonly number[] {
   const late = new Set<number>()
   const needed = quorum(n)
   for (let round = 0; round < lastRound; round++) {
     const votes = report.rounds.find((one) => one.round === round)
-    if (votes?.proposal === undefined || votes.prepares.length <= maxFaulty(n)) {
-      late.add(proposerOf(report.height, round, n))
-      continue
-    }
-    const said = votes.prepares.length < needed ? votes.prepares : votes.commits
-    for (let index = 0; index < n; index++) if (!said.includes(index)) late.add(index)
+    const asking = report.rounds.find((one) => one.round === round + 1)?.roundChanges ?? []
+    const { prepares = [], commits = [] } = votes ?? {}
+    const heard = new Set([...(prepares.length < needed ? prepares : commits), ...asking])
+    const away = Array.from({ length: n }, (_, index) => index).filter((index) => !heard.has(index))
+    const wasProposed = votes?.proposal !== undefined && prepares.length > maxFaulty(n)
+    if (wasProposed && away.length > maxFaulty(n)) for (const index of away) late.add(index)
+    else late.add(proposerOf(report.height, round, n))
   }
   return [...late].sort((a, b) => a - b)
 }

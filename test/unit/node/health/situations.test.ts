@@ -161,6 +161,12 @@ describe('who was late at a height', () => {
     assert.deepEqual(lateIn(aReport({ rounds: [{ ...votes, prepares: [1] }] }), 1, 4), [1])
   })
 
+  it('is a proposer whose proposal came too late for the commits of validators that were there', () => {
+    const lost = { ...votes, prepares: [0, 1, 2, 3], commits: [1] }
+    const next = { ...votes, round: 1, roundChanges: [0, 2, 3] }
+    assert.deepEqual(lateIn(aReport({ rounds: [lost, next] }), 1, 4), [1])
+  })
+
   it('is whoever did not prepare or, after a quorum of prepares, did not commit', () => {
     assert.deepEqual(lateIn(aReport({ rounds: [{ ...votes, prepares: [0, 1] }] }), 1, 4), [2, 3])
     const prepares = [0, 1, 2]

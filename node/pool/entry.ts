@@ -49,6 +49,29 @@ export function fitting(
   return ballot instanceof EncodedBallot && ballot.choiceEighths(accelerator) ? accelerator : undefined
 }
 
+/**
+ * Whether these entries can stay views of their message, which saves a copy of each. They must fill half of
+ * it, and be ballots of different voters in one election: then they leave the pool one after the other.
+ */
+export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
+  const first = entries[0]?.transaction
+  if (first?.kind !== 'ballot') return false
+  let used = 0
+  for (const { transaction, bytes, accelerator } of entries) {
+    if (transaction.kind !== 'ballot' || transaction.ballot.uuid !== first.ballot.uuid) return false
+    used += bytes.length + (accelerator?.length ?? 0)
+  }
+  const areDifferent = new Set(entries.map(({ slot }) => slot)).size === entries.length
+  return areDifferent && entries.every(({ bytes }) => bytes.buffer.byteLength <= 2 * used)
+}
+
+/** The entry of a first ballot with the accelerator that it came with, or with a copy of another one. */
+export function withAccelerator(entry: PoolEntry, beside: Uint8Array | undefined): PoolEntry {
+  if (beside === entry.accelerator) return entry
+  const { transaction, bytes, hash, id, isOurs, slot } = entry
+  return { transaction, bytes, hash, id, isOurs, slot, accelerator: beside && new Uint8Array(beside) }
+}
+
 /** The entry with bytes of its own. A view would keep its whole message, which the pool does not count. */
 export function detached(
   entry: PoolEntry,

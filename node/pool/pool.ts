@@ -25,9 +25,11 @@ import {
   detached,
   fitting,
   isNeverValid,
+  mayShareMessage,
   type PoolEntry,
   type PoolOutcome,
   slotOf,
+  withAccelerator,
 } from './entry.ts'
 import { BUSY, type Held, KNOWN, OVER_BUDGET, outcomesOf, type Received, UNREAD } from './held.ts'
 import { Holdings } from './holdings.ts'
@@ -270,18 +272,26 @@ export class Pool {
   }
 
   #settleAll(entries: readonly Held[], results: readonly Verification[], from: string | undefined): void {
-    for (const [i, one] of entries.entries()) one.outcome = this.#settle(one, results[i]!, from)
+    const isShared =
+      results.every(({ fault, accelerator }) => fault === undefined && accelerator !== 'wrong') &&
+      entries.every(({ entry }) => !this.#space.slots.wouldRepeat(entry.slot)) &&
+      mayShareMessage(entries.map(({ entry }) => entry))
+    for (const [i, one] of entries.entries()) one.outcome = this.#settle(one, results[i]!, from, isShared)
   }
 
-  #settle(one: Held, { fault, accelerator, made }: Verification, from: string | undefined): PoolOutcome {
-    const entry = this.#space.sorted(one.entry)
+  #settle(one: Held, verification: Verification, from: Sender, isShared: boolean): PoolOutcome {
+    const { fault, accelerator, made } = verification
+    const entry = isShared ? one.entry : this.#space.sorted(one.entry)
     if (fault !== undefined && isNeverValid(fault.code)) this.#refused.set(entry.id, fault)
     const hasMoved = this.#chain.height() !== one.height
     const admission = fault ?? (hasMoved ? this.#holdings.admission(entry) : one.admission)
     const outcome = admission.code === 'accepted' ? this.#holdings.placed(entry, admission) : admission
     if (outcome === EARLY) this.#holdings.defer(entry)
     const beside = accelerator === 'right' ? entry.accelerator : made
-    if (outcome.code === 'accepted') this.#holdings.take(one, detached(entry, beside, this.#electionBy))
+    if (outcome.code === 'accepted') {
+      const kept = isShared ? withAccelerator(entry, beside) : detached(entry, beside, this.#electionBy)
+      this.#holdings.take(one, kept)
+    }
     if (accelerator !== 'wrong') return outcome
     this.#rates.take(from, WRONG_ACCELERATOR_TRANSACTIONS)
     return { ...outcome, hasWrongAccelerator: true }

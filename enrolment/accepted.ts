@@ -7,7 +7,7 @@ import { fromHex } from '../base/index.ts'
 import type { Count } from './counts.ts'
 import type { Enrollee, Merged, MergedChoices, MergeFault } from './merge.ts'
 import type { Listed } from './people.ts'
-import { type Found, grouped, sharedKeys } from './standing.ts'
+import { type Found, sharedKeys } from './standing.ts'
 import { exchangesOf } from './terms.ts'
 
 /** The people on an accepted roll. */
@@ -29,7 +29,7 @@ const DETAILS = {
  * on these rolls.
  */
 export function withAcceptedRolls(
-  { merged, unusable, verified, counts }: MergedChoices,
+  { merged, common, verified, counts }: MergedChoices,
   accepted: ReadonlyMap<string, string>,
   hashOf: (roll: readonly Enrollee[]) => string,
 ): Merged & { readonly acceptedEntries: readonly Found[] } {
@@ -38,7 +38,12 @@ export function withAcceptedRolls(
   const exchanges = exchangesOf(terms)
   const all = [...counts()]
   const own = all[0]!.entries
-  const isTaken = takenFrom(unusable, own)
+  const nonces = new Map(own.map(({ person, nonce }) => [person, nonce]))
+  /** Whether an entry has a key only because its count leaves out a desk that holds the owner's claim. */
+  const hasTakenKey = (entries: readonly Found[]): boolean => {
+    const others = entries.filter(({ person, nonce }) => nonces.get(person) !== nonce)
+    return others.length > 0 && sharedKeys(others, [...common, ...others], desks.length).size > 0
+  }
   const rolls = new Map(merged.rolls)
   const named = new Map<string, Named>()
   /** Leaves out the people of accepted groups, as the signers of a later group did. */
@@ -52,7 +57,7 @@ export function withAcceptedRolls(
       const whole = count.entries.filter((entry) => keyIn(election, entry) !== undefined)
       const lists = [whole, withoutOtherGroups(election, whole)]
       const entries = lists.find((list) => hashOf(rollOf(election, list)) === hash)
-      return entries === undefined || entries.some(isTaken) ? [] : [{ ...count, entries }]
+      return entries === undefined || hasTakenKey(entries) ? [] : [{ ...count, entries }]
     })
     return namedRoll(election, own, desks.length, matching)
   }
@@ -73,8 +78,9 @@ export function withAcceptedRolls(
     rolls.set(election, roll)
   }
   const acceptedEntries = [...named.values()].flatMap(({ entries }) => entries)
+  const shared = sharedKeys(acceptedEntries, verified, desks.length)
   const faults = [
-    ...withoutRepeats([...sharedKeys(acceptedEntries, verified), ...merged.faults]),
+    ...withoutRepeats([...shared.values(), ...merged.faults]),
     ...faultOf('other-group', leftOut),
     ...faultOf('ticket-shared', new Set([...named.values()].flatMap(withoutKey))),
   ]
@@ -83,20 +89,6 @@ export function withAcceptedRolls(
 
 function withoutRepeats(faults: readonly MergeFault[]): readonly MergeFault[] {
   return [...new Map(faults.map((fault) => [JSON.stringify(fault), fault])).values()]
-}
-
-/**
- * Returns a test for entries that took a key from an older, unusable entry. Such an entry loses in the count of
- * all files (`own`), but can win in a count that leaves out an honest desk.
- */
-function takenFrom(unusable: readonly Found[], own: readonly Found[]): (entry: Found) => boolean {
-  const owners = grouped(unusable, ({ listed }) => listed)
-  const nonces = new Map(own.map(({ person, nonce }) => [person, nonce]))
-  return ({ person, nonce, tickets, issuedAt }) =>
-    nonces.get(person) !== nonce &&
-    tickets
-      .flatMap(({ credential }) => owners.get(credential) ?? [])
-      .some((owner) => owner.person !== person && owner.issuedAt < issuedAt)
 }
 
 function withoutKey({ entries, claimants }: Named): readonly Listed[] {

@@ -81,8 +81,8 @@ export interface MergeSteps {
 /** The merged files, and what other choices of files give. */
 export interface MergedChoices {
   readonly merged: Merged
-  /** Entries that most desks hold, but without a usable ticket. */
-  readonly unusable: readonly Found[]
+  /** The entries that most desks hold, whether they count or not. */
+  readonly common: readonly Found[]
   /** The entries of all files whose log-ins are verified. */
   readonly verified: readonly Found[]
   /** See {@link countsOf}. */
@@ -159,11 +159,8 @@ export async function mergeChoices(
     sourcePaths.push(path)
   }
   const { valid } = judge
-  const {
-    standing,
-    unusable,
-    faults: conflicts,
-  } = standingEntries(heldIn(valid, [...files.keys()]), files.length)
+  const held = heldIn(valid, [...files.keys()])
+  const { standing, common, faults: conflicts } = standingEntries(held, files.length)
   const { kept, dropped } = capGroups(standing, terms)
   faults.push(...conflicts, ...withoutRoom(dropped))
   for (const [file, { registrar }] of heads.entries()) faults.push(...missingIn(file, registrar, kept))
@@ -179,7 +176,7 @@ export async function mergeChoices(
   }
   return {
     merged,
-    unusable,
+    common,
     verified: valid,
     counts: () => countsOf(valid, sources, (all) => capGroups(all, terms).kept),
     lone: (accepted) =>

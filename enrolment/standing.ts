@@ -72,15 +72,15 @@ const DETAILS: Readonly<Record<Conflict, string>> = {
 }
 
 const KEY_SHARED =
-  'the first person is on the roll with a key that an earlier log-in of the second lists, and may have ' +
-  'copied it. Before you sign, or strike off one of them, ask both whose key it is. If it belongs to the ' +
-  'second, that person must not vote with it, and needs another key or a letter'
+  'the first person has handed in a key that a log-in of the second lists with a better claim. Either can ' +
+  'have copied it, so ask both before you sign, or strike off one of them. Its owner needs another key or ' +
+  'a letter, unless it is on the roll in that name'
 
 interface Standing {
   /** At most one entry for each person, in the order of the list. */
   readonly standing: readonly Found[]
-  /** Entries that most desks hold, and that would count if they had a usable ticket. */
-  readonly unusable: readonly Found[]
+  /** The entries that most desks hold, whether they count or not. */
+  readonly common: readonly Found[]
   readonly faults: readonly ConflictFault[]
 }
 
@@ -88,53 +88,79 @@ interface Standing {
 export function standingEntries(entries: readonly Found[], desks: number): Standing {
   const ofPeople = [...grouped(entries, ({ person }) => [person.place])].sort(([a], [b]) => a - b)
   const conflicts: { readonly code: Conflict; readonly name: string }[] = []
-  const chosen: Held[] = []
-  const unusable: Held[] = []
+  const chosen: Found[] = []
+  const common: Found[] = []
   for (const [, own] of ofPeople) {
     const held = [...grouped(own, ({ nonce }) => [nonce]).values()].map((copies) => joined(copies, desks))
+    common.push(...held.filter(({ isCommon }) => isCommon))
     const { entry, conflict } = choose(held)
     const { name } = own[0]!.person
     if (conflict !== undefined) conflicts.push({ code: conflict, name })
     if (entry === undefined) continue
     // One usable copy is enough, so a desk gains nothing by spoiling its own.
     const usable = own.filter(({ nonce, problem }) => nonce === entry.nonce && problem === undefined)
-    const { files, isCommon } = entry
-    if (usable.length > 0) chosen.push({ ...joined(usable, desks), files, isCommon })
-    else {
-      conflicts.push({ code: 'entries-unusable', name })
-      // It still keeps others from taking its key, if an honest desk has checked it.
-      if (isCommon) unusable.push(entry)
-    }
+    if (usable.length > 0) chosen.push({ ...joined(usable, desks), files: entry.files })
+    else conflicts.push({ code: 'entries-unusable', name })
   }
-  const losers = losersOfSharedTickets([...chosen, ...unusable])
-  for (const one of chosen)
-    if (losers.has(one)) conflicts.push({ code: 'ticket-shared', name: one.person.name })
+  const losers = sharedKeys(chosen, entries, desks)
+  for (const { person } of losers.keys()) conflicts.push({ code: 'ticket-shared', name: person.name })
   const faults = (Object.keys(DETAILS) as Conflict[]).flatMap((code) => {
     const people = conflicts.filter((one) => one.code === code).map(({ name }) => name)
     return people.length === 0 ? [] : [{ code, people, detail: DETAILS[code] }]
   })
   const standing = chosen.filter((one) => !losers.has(one))
-  return { standing, unusable, faults: [...sharedKeys(standing, entries), ...faults] }
+  return { standing, common, faults: [...losers.values(), ...faults] }
 }
 
 /**
- * Finds keys on the roll that any entry of another person lists with an older token. Each pair of people has its own
- * note, so helpers cannot hide a name in a long list.
+ * Returns those of `holders` that use a key of another person, each with a note that names both.
+ *
+ * Every entry claims all tickets that it lists, even if the entry does not count. That includes those for
+ * other numbers of votes, because all tickets of a device lead to one key. If the entry with the best claim
+ * does not count, the key gets on no roll.
  */
-export function sharedKeys(standing: readonly Found[], entries: readonly Found[]): readonly ConflictFault[] {
-  const listing = grouped(entries, ({ listed }) => new Set(listed))
-  return standing.flatMap((holder) => {
-    const earlier = countingIn(holder)
-      .flatMap((key) => listing.get(key) ?? [])
-      .filter(({ person, issuedAt }) => person.place !== holder.person.place && issuedAt < holder.issuedAt)
-    return [...grouped(earlier, ({ person }) => [person.place])]
-      .sort(([a], [b]) => a - b)
-      .map(([, own]) => ({
-        code: 'key-shared',
-        detail: KEY_SHARED,
-        people: [holder.person.name, own[0]!.person.name],
-      }))
-  })
+export function sharedKeys(
+  holders: readonly Found[],
+  entries: readonly Found[],
+  desks: number,
+): ReadonlyMap<Found, ConflictFault> {
+  const owners = new Map<string, readonly Listed[]>()
+  for (const [ticket, copies] of grouped(entries, ({ listed }) => new Set(listed)))
+    if (copies.some(({ person }) => person !== copies[0]!.person))
+      owners.set(ticket, ownersOf(ticket, copies, desks))
+  const shared = new Map<Found, ConflictFault>()
+  for (const holder of holders) {
+    const other = countingIn(holder)
+      .flatMap((ticket) => owners.get(ticket) ?? [])
+      .find((person) => person !== holder.person)
+    if (other === undefined) continue
+    shared.set(holder, { code: 'key-shared', detail: KEY_SHARED, people: [holder.person.name, other.name] })
+  }
+  return shared
+}
+
+/**
+ * Returns the person with the best claim to a ticket, or two people if their claims tie.
+ *
+ * A nonce for which any copy has the ticket's proof comes first. Then the earliest token wins: until a
+ * device has its token, it shows its nonce to one desk only, and its tickets to none. Then the majority of
+ * desks decides. Entries with one nonce do not tie: the first person in the list wins.
+ */
+function ownersOf(ticket: string, copies: readonly Found[], desks: number): readonly Listed[] {
+  const proofs = copies.filter((one) => one.isProven && countingIn(one).includes(ticket))
+  const proven = new Set(proofs.map(({ nonce }) => nonce))
+  const compare = (a: Held, b: Held): number =>
+    Number(proven.has(b.nonce)) - Number(proven.has(a.nonce)) ||
+    a.issuedAt - b.issuedAt ||
+    Number(b.isCommon) - Number(a.isCommon)
+  const claims = [...grouped(copies, ({ person, nonce }) => [`${person.place} ${nonce}`]).values()]
+    .map((same) => joined(same, desks))
+    .sort((a, b) => compare(a, b) || a.person.place - b.person.place)
+  const best = claims[0]!
+  const tied = claims.find(
+    (one) => one.person !== best.person && one.nonce !== best.nonce && compare(one, best) === 0,
+  )
+  return tied === undefined ? [best.person] : [best.person, tied.person]
 }
 
 /** Joins the copies of an entry. Its time is the latest one that most desks reach, so one desk cannot move it. */
@@ -150,14 +176,8 @@ function joined(copies: readonly Found[], desks: number): Held {
     for (const file of copy.files) files.add(file)
     if (2 * files.size > desks) reached ??= copy
   }
-  return {
-    ...(reached ?? latestFirst[0]!),
-    files,
-    issuedAt,
-    client,
-    isProven,
-    isCommon: reached !== undefined,
-  }
+  const isCommon = reached !== undefined
+  return { ...(reached ?? latestFirst[0]!), files, issuedAt, client, isProven, isCommon }
 }
 
 /** Chooses among the entries of one person. */
@@ -174,74 +194,12 @@ function choose(held: readonly Held[]): { readonly entry?: Held; readonly confli
   return { entry: latest, conflict: isContested ? 'entries-outvoted' : 'entries-replaced' }
 }
 
-/**
- * All tickets of a device lead to one key, also those for other numbers of votes. So people compete for a nonce, for
- * a ticket that counts for both, and for a ticket that counts for only one of them.
- */
-function losersOfSharedTickets(entries: readonly Held[]): ReadonlySet<Held> {
-  const owners = [...grouped(entries, ({ nonce }) => [nonce]).values()].map(ownerOfNonce)
-  const listing = grouped(entries, ({ listed }) => new Set(listed))
-  const originals = owners.filter((one) => !isCopy(one, listing))
-  const kept = new Set(originals.map(({ person }) => person))
-  for (const claimants of grouped(originals, (one) => new Set(countingIn(one))).values()) {
-    const winner = ownerOfTicket(claimants)
-    for (const one of claimants) if (one !== winner) kept.delete(one.person)
-  }
-  return new Set(entries.filter(({ person }) => !kept.has(person)))
-}
-
-/**
- * Chooses among entries with one nonce. The earliest token wins, because a device shows its nonce to one desk only
- * until it has its token. Older devices without proofs did not, so there the majority of desks comes first. The entries
- * have one key, so a tie does not remove it: the first in the list wins.
- */
-function ownerOfNonce(claimants: readonly Held[]): Held {
-  const isProven = claimants.some((one) => one.isProven)
-  const best = claimants.toSorted((a, b) =>
-    isProven ? byToken(a, b) || byDesks(a, b) : byDesks(a, b) || byToken(a, b),
-  )[0]!
-  // A proof is for a nonce, so it counts for a person whose copy lacks it.
-  const isShown = claimants.some((one) => one.isProven && one.person.weight === best.person.weight)
-  return { ...best, isProven: isShown }
-}
-
-/** Whether an entry has no proofs, and an earlier log-in lists one of its tickets without using it. */
-function isCopy(entry: Held, listing: ReadonlyMap<string, readonly Held[]>): boolean {
-  const isOriginal = (other: Held): boolean =>
-    other.nonce !== entry.nonce &&
-    (other.person.weight !== entry.person.weight || other.problem !== undefined) &&
-    byToken(other, entry) < 0
-  return !entry.isProven && countingIn(entry).some((ticket) => listing.get(ticket)?.some(isOriginal))
-}
-
-/**
- * Chooses among entries with one ticket and different nonces. A proof wins, then the majority of desks, then the
- * earlier token, because a copy needs a log-in after the ticket has become known. In a tie all of them lose.
- */
-function ownerOfTicket(claimants: readonly Held[]): Held | undefined {
-  const compare = (a: Held, b: Held): number =>
-    Number(b.isProven) - Number(a.isProven) || byDesks(a, b) || byToken(a, b)
-  const [best, next] = claimants.toSorted(compare)
-  return next !== undefined && compare(best!, next) === 0 ? undefined : best
-}
-
-function byToken(a: Held, b: Held): number {
-  return a.issuedAt - b.issuedAt
-}
-
-function byDesks(a: Held, b: Held): number {
-  return Number(b.isCommon) - Number(a.isCommon)
-}
-
 function countingIn({ tickets }: Found): readonly string[] {
   return tickets.map(({ credential }) => credential)
 }
 
 /** Groups items by their keys. An item can have several. */
-export function grouped<T, K>(
-  all: readonly T[],
-  keysOf: (one: T) => Iterable<K>,
-): ReadonlyMap<K, readonly T[]> {
+function grouped<T, K>(all: readonly T[], keysOf: (one: T) => Iterable<K>): ReadonlyMap<K, readonly T[]> {
   const groups = new Map<K, T[]>()
   for (const one of all)
     for (const key of keysOf(one)) {

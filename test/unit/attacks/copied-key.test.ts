@@ -19,15 +19,23 @@ function entry(name: string, key: string, at: number, files: readonly number[]):
   }
 }
 
+const onRoll = (...all: Found[]): readonly string[] =>
+  standingEntries(all, 3).standing.map(({ person, nonce }) => `${person.name} ${nonce}`)
+
 const pairsIn = (...all: Found[]): readonly (readonly string[])[] =>
   standingEntries(all, 3)
     .faults.filter(({ code }) => code === 'key-shared')
     .map(({ people }) => people)
 
-describe('a key on the roll that an older log-in of another person lists', () => {
+describe('a key that an older log-in of another person lists', () => {
   const first = entry('Ada', 'first', 2000, [1, 2])
   const latest = entry('Ada', 'latest', 5000, [0])
   const copy = entry('Max', 'latest', 6000, [2])
+
+  it("does not get on the roll under the helper's name, however many desks hold his entry", () => {
+    for (const files of [[2], [0, 1, 2]])
+      assert.deepEqual(onRoll(first, latest, entry('Max', 'latest', 6000, files)), ['Ada first'])
+  })
 
   it('is reported with both names, also if the older entry is outvoted, disputed or unusable', () => {
     const disputed = entry('Ada', 'first', 2000, [1])
@@ -36,15 +44,14 @@ describe('a key on the roll that an older log-in of another person lists', () =>
       assert.deepEqual(pairsIn(...own, copy), [['Max', 'Ada']])
   })
 
-  it('has one note for each pair, so further helpers cannot hide a name', () => {
-    const others = [entry('Eve', 'latest', 5500, [2]), entry('Eve', 'other', 5600, [2])]
-    assert.deepEqual(pairsIn(...others, first, latest, copy), [
+  it('has one note for each helper, so further helpers cannot hide a name', () => {
+    assert.deepEqual(pairsIn(entry('Eve', 'latest', 5500, [2]), first, latest, copy), [
       ['Max', 'Ada'],
-      ['Max', 'Eve'],
+      ['Eve', 'Ada'],
     ])
   })
 
-  it('is not reported if the person on the roll logged in first', () => {
-    assert.deepEqual(pairsIn(latest, copy), [])
+  it('stays with that person if the older entry counts', () => {
+    assert.deepEqual(onRoll(latest, copy), ['Ada latest'])
   })
 })

@@ -38,11 +38,13 @@ describe('an unusable entry', () => {
       assert.deepEqual(onRoll(ada, entry({ ...MAX, weight }, 6000, [2], copy)), [])
   })
 
-  it('removes no good entry if it is later, or if one desk alone holds it', () => {
-    for (const nonce of ['nonce', 'other']) {
-      const late = entry(MAX, 6000, [0, 1, 2], { ...UNUSABLE, nonce })
-      const lone = entry(MAX, 1000, [2], { ...UNUSABLE, nonce })
-      for (const bad of [late, lone]) assert.deepEqual(onRoll(entry(ADA, 2000, [0]), bad), ['Ada'])
-    }
+  it('does so also if one desk alone holds it', () => {
+    assert.deepEqual(onRoll(entry(ADA, 2000, [0], UNUSABLE), entry(MAX, 6000, [1, 2])), [])
+  })
+
+  it('removes no good entry if it is later, or if that has a proof for another nonce', () => {
+    const late = ['nonce', 'other'].map((nonce) => entry(MAX, 6000, [0, 1, 2], { ...UNUSABLE, nonce }))
+    const early = entry(MAX, 1000, [0, 1, 2], { ...UNUSABLE, nonce: 'other' })
+    for (const bad of [...late, early]) assert.deepEqual(onRoll(entry(ADA, 2000, [0]), bad), ['Ada'])
   })
 })

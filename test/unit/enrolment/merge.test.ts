@@ -169,6 +169,8 @@ describe('the merged evidence of several desks', () => {
       assert.deepEqual(namesOn(merged), ['Di'])
       assert.deepEqual(faultsOf(merged), [
         ['entries-invalid', 'Athens'],
+        ['key-shared', 'Ada', 'Bo'],
+        ['key-shared', 'Bo', 'Ada'],
         ['ticket-shared', 'Ada', 'Bo'],
       ])
     }))

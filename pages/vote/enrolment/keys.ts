@@ -59,7 +59,7 @@ export interface Key {
 /** The keys on this device. */
 export interface Keys {
   of(election: string): Key | undefined
-  /** Finds the key for whose log-in the provider has signed this nonce. */
+  /** Finds the key for whose log-in the provider has signed this nonce. A letter's nonce is public. */
   byNonce(nonce: string): Key | undefined
   /** The key that was stored last. */
   newest(): Key | undefined
@@ -86,7 +86,7 @@ export function openKeys(storage: () => Storage = () => localStorage): Keys {
   const of = (election: string): Key | undefined => read().find((one) => one.election === election)
   return {
     of,
-    byNonce: (nonce) => read().find((one) => one.nonce === nonce),
+    byNonce: (nonce) => read().find((one) => one.nonce === nonce && one.letter === undefined),
     newest: () => read()[0],
     keep: (key) => {
       try {

@@ -47,6 +47,14 @@ describe("a voter's keys", () => {
     assert.equal(forbidden.keep(aKey('a')), false)
   })
 
+  it('are not found by a made-up log-in with the public nonce of a letter', () => {
+    const storage = aStorage()
+    const keys = openKeys(() => storage)
+    const letter = { exchange: 'X', closesAt: 1, wasExchanged: false, earlier: [] }
+    keys.keep(aKey('a', { nonce: 'letter X', letter }))
+    assert.equal(keys.byNonce('letter X'), undefined)
+  })
+
   it('are found by the log-in that was made for them', () => {
     const storage = aStorage()
     const keys = openKeys(() => storage)

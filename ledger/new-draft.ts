@@ -9,6 +9,7 @@ import type { Find } from './election-state.ts'
 import { nextRules } from './governance.ts'
 import * as limits from './limits.ts'
 import { isReadableName } from './measure-rules.ts'
+import { electorateUuid, isPollId } from './poll.ts'
 import { isRegistered, type State } from './state.ts'
 import type { Checked, TransactionOf } from './transaction.ts'
 import { allTrustees } from './trustees.ts'
@@ -50,7 +51,8 @@ export function checkNewDraft(
     faultOfClosing(draft) ??
     faultOfNames(draft, genesis) ??
     faultOfPlaces(state, administrator, draft, time) ??
-    faultOfExchanges(draft, administrator, find)
+    faultOfExchanges(draft, administrator, find) ??
+    faultOfPollId(draft, find)
   return fault === undefined ? ok(undefined) : refuse('draft-invalid', fault)
 }
 
@@ -74,6 +76,12 @@ function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find:
       return `election ${uuid} has the uuid of an exchange for this one, but is none; choose another uuid`
   }
   return undefined
+}
+
+/** Refuses a draft under the id of a poll. Readers would show the poll, and never this election's result. */
+function faultOfPollId({ uuid }: ElectionDraft, find: Find): string | undefined {
+  if (!isPollId(uuid) || find(electorateUuid(uuid, 0)) === undefined) return undefined
+  return `${uuid} is the id of a poll; choose another uuid`
 }
 
 /** Groups the network's validators and trustees by their comparable names. */

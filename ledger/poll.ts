@@ -89,6 +89,15 @@ export function isPollId(text: string): boolean {
   return text.length === ID_LENGTH && isUuid(text)
 }
 
+/**
+ * Whether the election that has a poll's id as its uuid keeps that id. It does if it was drafted before the
+ * poll was whole, so no later draft changes what an id means. The numbers are places in the network's list of
+ * elections; `election` is undefined if there is none.
+ */
+export function isIdTaken(election: number | undefined, electorates: readonly number[]): boolean {
+  return election !== undefined && electorates.some((place) => election < place)
+}
+
 /** Verifies that these records, by number, are a whole poll. Ignores further ones, because anyone can draft an election with a matching uuid. */
 export function verifyPoll(
   networkId: Uint8Array,

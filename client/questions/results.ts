@@ -4,15 +4,17 @@ import { addCounts, type Counts } from '../../election/index.ts'
 import {
   agreedTotals,
   electorateUuid,
+  isIdTaken,
   isPollId,
   MAX_ELECTORATES,
   recount,
   verifyPoll,
   votersOnPaper,
 } from '../../ledger/index.ts'
+import { encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE } from '../limits.ts'
-import { type Reader, readElection } from '../reads.ts'
+import { askProved, electionCheck, type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection, CertifiedPoll, Electorate } from '../types.ts'
 
 /** Reads a result. Fails with `not-tallied` if there is none yet, and with `result-wrong` if it does not follow from the decryptions. */
@@ -39,7 +41,10 @@ function resultOf({ record, ceremony, height }: CertifiedElection): Counts | und
   )
 }
 
-/** Reads a poll by its id, with all results so far and their sum. Fails with `unknown-election` if there is none, or if a part is missing. */
+/**
+ * Reads a poll by its id, with all results so far and their sum. Fails with `unknown-election` if there is
+ * none, if a part is missing, or if an election had that id first.
+ */
 export async function readPoll(reader: Reader, id: string): Promise<CertifiedPoll> {
   if (!isPollId(id))
     throw new PsephosError('unknown-election', `"${id.slice(0, 64)}" is not the id of a poll`)
@@ -47,6 +52,7 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
   const records = reads.map(({ record }) => record)
   const names = verifyPoll(reader.trust.networkId, id, records)
   if (!names.ok) throw new PsephosError('unknown-election', names.error.detail)
+  await requireOwnId(reader, id, names.value.electorates.length)
   const electorates = names.value.electorates.map((name, number): Electorate => {
     const read = reads[number]!
     const [result, paper] = [resultOf(read), agreedTotals(read.record)]
@@ -64,6 +70,26 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
     ...(sum && { sum }),
     ...(counts && { paper: { ballots, counts } }),
   }
+}
+
+/** Throws if an election keeps the id of this poll. */
+async function requireOwnId(reader: Reader, id: string, electorates: number): Promise<void> {
+  const election = await placeOf(reader, id)
+  if (election === undefined) return
+  const places: number[] = []
+  for (let number = 0; number < electorates && !isIdTaken(election, places); number++) {
+    const place = await placeOf(reader, electorateUuid(id, number))
+    if (place === undefined) throw new PsephosError('no-peer', `no peer that answers has all of poll ${id}`)
+    places.push(place)
+  }
+  if (isIdTaken(election, places))
+    throw new PsephosError('unknown-election', `${id} is no poll: an election had this id first`)
+}
+
+/** Reads the certified place of an election in the list of all elections; undefined if there is none. */
+async function placeOf(reader: Reader, uuid: string): Promise<number | undefined> {
+  const { value, proof } = await askProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
+  return value && proof.record?.index
 }
 
 /** Reads elections by number, several at a time, up to the first number that is proved to have none. */

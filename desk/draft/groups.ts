@@ -51,9 +51,10 @@ export async function publishedPoll(folder: ElectionFolder, town: Town): Promise
   return poll !== '' && (await membersOf(town, poll)) !== undefined ? poll : undefined
 }
 
-/** Returns the uuids under which the groups of a draft were sent; none before that. */
+/** Returns the ids under which a poll and its groups were sent; none before that. */
 export async function sentGroups(folder: ElectionFolder): Promise<readonly string[]> {
-  return (await groupsFile(folder).read()).elections
+  const { poll, elections } = await groupsFile(folder).read()
+  return poll === '' ? elections : [...elections, poll]
 }
 
 /** The file of a poll for the command: the draft without its id, because the ids of a poll follow from its content. */

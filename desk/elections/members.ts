@@ -51,9 +51,17 @@ async function membersIn(town: Town, id: string, listed: ReadonlySet<string>): P
   if (known.read >= MAX_ELECTORATES || !listed.has(electorateUuid(id, known.read))) return undefined
   const records = await recordsOf(town, id, listed)
   const names = verifyPoll(town.trust.networkId, id, records)
+  if (names.ok && !(await hasOwnId(town, id, listed))) return undefined
   const members = names.ok ? names.value.electorates.map((_, i) => electorateUuid(id, i)) : undefined
   polls.set(id, { read: records.length, members })
   return members
+}
+
+/** Whether the id of a whole poll is known to mean that poll. The client decides if an election has it, too. */
+async function hasOwnId(town: Town, id: string, listed: ReadonlySet<string>): Promise<boolean> {
+  const { value, problem } = await town.election(id)
+  if (value === undefined && problem === undefined && !listed.has(id)) return true
+  return (await town.poll(id)).value !== undefined
 }
 
 /** Reads the listed elections by number, up to the first that is missing. */

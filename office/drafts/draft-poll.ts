@@ -5,6 +5,7 @@ import type { Desk } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { Pen } from '../offices.ts'
+import { pollOf } from '../records/poll-text.ts'
 import { draftExchanges, type ExchangedDraft, planAll } from './draft-exchanged.ts'
 import { contentOf, exchangePreview, exchangeWarnings, sizesPreview } from './exchange-drafts.ts'
 import type { ExchangeFields } from './exchange-field.ts'
@@ -93,9 +94,11 @@ export async function draftPoll(
       ? await knownUuids(connection)
       : await draftExchanges(connection, exchanged, pen, timeoutS, desk)
   for (const draft of drafts) if (known.has(draft.uuid)) await requireSame(connection, draft, pen)
+  if (known.has(id)) await requireOwnId(connection, id, pen)
   const missing = drafts.filter(({ uuid }) => !known.has(uuid))
   desk.progress(`drafting ${missing.length} elections of poll ${id}`)
   await sendDrafts(connection, missing, pen, timeoutS)
+  await requireOwnId(connection, id, pen)
   const { electorates } = orFail(await connection.client.poll(id))
   if (electorates.length !== drafts.length)
     throw new OfficeError(
@@ -110,6 +113,18 @@ export async function draftPoll(
       return { name, election, ...(exchanges && { exchanges }) }
     }),
   }
+}
+
+/** Fails if an election had the poll's id first, and so keeps it. */
+async function requireOwnId({ client }: Connection, id: string, pen: Pen): Promise<void> {
+  const election = await client.election(id)
+  if (!election.ok || (await pollOf(client, id)) !== undefined) return
+  const { record } = election.value
+  if (!equalBytes(record.administrator, pen.publicKey)) throw idTaken(record)
+  throw new OfficeError(
+    'election-exists',
+    `your election "${record.draft.name}" has the id of this poll; give the poll another name or other times`,
+  )
 }
 
 /** Fails if an existing electorate is not this one. A poll's id does not cover its parties or its description. */

@@ -6,7 +6,7 @@ import { isPaperMissing, pollFigures, recordFigures, waitingText } from '../../c
 import type { Counts } from '../../election/index.ts'
 import { addCounts } from '../../election/index.ts'
 import type { ElectionDraft, ElectionSummary, PaperTotals } from '../../ledger/index.ts'
-import { electorateUuid, isPollId, pollIdIn } from '../../ledger/index.ts'
+import { electorateUuid, isIdTaken, isPollId, pollIdIn } from '../../ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { localTime } from '../local-time.ts'
 import { oneLine, pairs, table, toIntegers } from '../text.ts'
@@ -15,7 +15,7 @@ import { paperText } from './paper-text.ts'
 import { tiesText } from './ties.ts'
 import { countsJson, votesText } from './votes-text.ts'
 
-/** Reads the poll of this id; undefined if the id is the uuid of an election, which can look like a poll's. */
+/** Reads the poll of this id; undefined if the id means an election, whose uuid can look like a poll's. */
 export async function pollOf(client: Client, id: string): Promise<CertifiedPoll | undefined> {
   if (!isPollId(id)) return undefined
   const poll = await client.poll(id)
@@ -36,7 +36,11 @@ export function pollsAmong(
     if (id === undefined || owners.get(electorateUuid(id, 0)) !== owner) continue
     polls.set(id, [...(polls.get(id) ?? []), uuid])
   }
-  return [...polls].flatMap(([poll, uuids]) => (uuids.length > 1 ? [{ poll, elections: uuids }] : []))
+  const places = new Map(elections.map(({ uuid }, place) => [uuid, place]))
+  return [...polls].flatMap(([poll, uuids]) => {
+    const own = uuids.map((uuid) => places.get(uuid)!)
+    return uuids.length > 1 && !isIdTaken(places.get(poll), own) ? [{ poll, elections: uuids }] : []
+  })
 }
 
 export function pollText(poll: CertifiedPoll): string {

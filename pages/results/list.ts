@@ -1,6 +1,12 @@
 /** The list of all elections of the network, by what visitors look for. The electorates of a poll are one entry. */
 import { exchangesAmong } from '../../election/any/index.ts'
-import { type ElectionSummary, electorateUuid, MAX_ELECTORATES, pollIdIn } from '../../ledger/index.ts'
+import {
+  type ElectionSummary,
+  electorateUuid,
+  isIdTaken,
+  MAX_ELECTORATES,
+  pollIdIn,
+} from '../../ledger/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import type { Words } from './words.ts'
@@ -102,11 +108,15 @@ function pollsAmong({ elections, administrators }: Listed): ReadonlyMap<string, 
     if (pollIdIn(uuid) !== undefined && name.includes(': '))
       common.set(uuid, JSON.stringify([administrators[i], opensAt, closesAt, pollName(name)]))
   const polls = new Map<string, string>()
+  const places = new Map(elections.map(({ uuid }, place) => [uuid, place]))
   for (const [uuid, ofFirst] of common) {
     const id = pollIdIn(uuid)!
     if (uuid !== electorateUuid(id, 0)) continue
+    const uuids: string[] = []
     for (let i = 0; i < MAX_ELECTORATES && common.get(electorateUuid(id, i)) === ofFirst; i++)
-      polls.set(electorateUuid(id, i), id)
+      uuids.push(electorateUuid(id, i))
+    const own = uuids.map((one) => places.get(one)!)
+    if (!isIdTaken(places.get(id), own)) for (const one of uuids) polls.set(one, id)
   }
   return polls
 }

@@ -30,7 +30,7 @@ export async function observe({ client }: Network, id: string, words: () => Word
   }
   const poll = isPollId(id) ? await client.poll(id) : undefined
   if (poll?.ok) return { draw: () => pollScreen(words(), poll.value), isGoingOn: !poll.value.isComplete }
-  // Any administrator can draft an election whose uuid is the id of a poll. It must not stand in for the poll.
+  // A later election can have the poll's id. It must not stand in for a poll that cannot be read.
   if (poll !== undefined && poll.error.code !== 'unknown-election') await answered(Promise.resolve(poll))
   const [election, genesis] = await Promise.all([answered(client.election(id)), answered(client.genesis())])
   const { phase, paper } = election.record

@@ -101,13 +101,31 @@ describe('a poll among whose ids another administrator drafts an election', () =
       },
     ))
 
+  it('is not published if its id was taken, and the desk names the key', () =>
+    atADesk(
+      async ({ browser, restart }) => {
+        const election = await aDraftAtTheDesk(browser, groups)
+        assert.match((await publish(browser, election)).text, warning)
+        const again = await restart()
+        assert.match((await again.open(`election?election=${election}`)).text, warning)
+        assert.doesNotMatch((await again.open('elections')).text, /groups of voters/)
+      },
+      {
+        ...network,
+        sent: (batch, chain) => {
+          const seen = batch.find((one) => one.kind === 'draft' && one.draft.name.endsWith('Athens'))
+          if (seen?.kind === 'draft') takeId(chain, seen, pollIdIn(seen.draft.uuid))
+        },
+      },
+    ))
+
   it('gains no group at the desk', () => {
     let seen: Transaction | undefined
     return atADesk(
       async ({ browser, chain, restart }) => {
         await publish(browser, await aDraftAtTheDesk(browser, groups))
         const id = pollIdIn(liveElections(chain.state)[0]!.draft.uuid)!
-        for (const uuid of [electorateUuid(id, 3), `${id}zz`, id]) takeId(chain, seen, uuid)
+        for (const uuid of [electorateUuid(id, 3), `${id}zz`]) takeId(chain, seen, uuid)
         const again = await restart()
         assert.match((await again.open(`election?election=${id}`)).text, /3 groups answer/)
         assert.match((await again.open('elections')).text, /3 groups of voters/)
@@ -123,13 +141,13 @@ describe('a poll among whose ids another administrator drafts an election', () =
 
   it("keeps its name and its electorates in the observers' list", () => {
     const id = 'A'.repeat(28)
-    const uuids = [`${id}zz`, id, ...[0, 1, 2].map((number) => electorateUuid(id, number))]
-    const names = ['Demolition: all', 'Demolition', 'Pool: Athens', 'Pool: Piraeus', 'Pool: Atlantis']
+    const uuids = [`${id}zz`, ...[0, 1, 2].map((number) => electorateUuid(id, number)), id]
+    const names = ['Demolition: all', 'Pool: Athens', 'Pool: Piraeus', 'Pool: Atlantis', 'Demolition']
     const elections = uuids.map((uuid, i) => ({ uuid, name: names[i], phase: 'draft' }) as ElectionSummary)
-    const entries = entriesOf({ elections, administrators: ['2', '2', '1', '1', '2'] })
+    const entries = entriesOf({ elections, administrators: ['2', '1', '1', '2', '2'] })
     assert.deepEqual(
       entries.map(({ name, electorates }) => `${name} ${electorates}`),
-      ['Pool: Atlantis 1', 'Pool 2', 'Demolition 1', 'Demolition: all 1'],
+      ['Demolition 1', 'Pool: Atlantis 1', 'Pool 2', 'Demolition: all 1'],
     )
   })
 

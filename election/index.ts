@@ -149,6 +149,7 @@ export {
   publicCredentialsJson,
 } from './roll.ts'
 export type { FlatRoll } from './roll-pieces.ts'
+export { createSeal, type SealedLine, verifySeal } from './seal.ts'
 export {
   addBallots,
   addToTally,

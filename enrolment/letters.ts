@@ -8,12 +8,14 @@ import { type Exchange, isReserveOf } from '../election/any/index.ts'
 import { isUuid, type RollEntry } from '../election/index.ts'
 import { MAX_MIXED } from '../ledger/index.ts'
 import { exists } from '../node/home/home.ts'
+import type { Desk } from '../office/desk.ts'
 import { OfficeError, usageError } from '../office/error.ts'
 import { registerIn } from '../office/mail/recipients.ts'
 import { finderOf, labelOf } from '../office/voters/compare.ts'
 import { Directory } from '../office/voters/directory.ts'
-import { readRegister } from '../office/voters/register.ts'
+import { readRegisterFile } from '../office/voters/register.ts'
 import { readRoll } from '../office/voters/roll.ts'
+import { unprovenText } from '../office/voters/seal.ts'
 import type { Enrollee } from './merge.ts'
 import type { Listed, People } from './people.ts'
 
@@ -37,18 +39,22 @@ export async function readLetters(
   rolls: ReadonlyMap<string, readonly Enrollee[]>,
   people: People,
   exchanges: ReadonlyMap<string, Exchange>,
+  desk?: Pick<Desk, 'warn'>,
 ): Promise<readonly LetterRoll[]> {
   const known = new Directory<Listed>(people.all)
   const find = finderOf(people.all, known)
   const enrolled = new Set([...rolls.values()].flatMap((all) => all.map(({ person }) => person.place)))
-  const holdersIn = async (election: string, register: string): Promise<readonly Enrollee[]> =>
-    (await readRegister(election, register)).map((holder) => {
+  const holdersIn = async (election: string, register: string): Promise<readonly Enrollee[]> => {
+    const read = await readRegisterFile(election, register)
+    if (!read.isProven()) desk?.warn(unprovenText(register))
+    return read.people.map((holder) => {
       const person = find(holder)
       if (person !== undefined) return { person, credential: holder.credentialOf() }
       const fault =
         known.find(holder) === 'several' ? 'is the name of several voters' : 'is not on the list of voters'
       throw new OfficeError('letters-invalid', `${register}: "${labelOf(holder)}" ${fault}`)
     })
+  }
   const letters: LetterRoll[] = []
   const reserveRegisters: ReserveRegister[] = []
   for (const option of (await Promise.all(options.map((one) => placesIn(one, [...rolls.keys()])))).flat()) {

@@ -104,7 +104,7 @@ export async function makeRolls(
       'nobody-enrolled',
       `no entry counts, so the roll would be empty${faults.length === 0 ? '' : `: ${faults.map(({ detail }) => detail).join('; ')}`}`,
     )
-  const letters = await readLetters(options.letters ?? [], merged.rolls, people, exchanges)
+  const letters = await readLetters(options.letters ?? [], merged.rolls, people, exchanges, desk)
   const all = [...merged.rolls].map(([uuid, enrollees]) => {
     const own = letters.filter(({ election }) => election === uuid)
     return {

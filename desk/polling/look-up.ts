@@ -25,10 +25,9 @@ interface Help {
 /** The form that begins the search, and what was found. */
 export async function helpHtml(visit: Visit, election: ElectionVisit, help: Help): Promise<Html> {
   const t = visit.texts.voting
-  const { situation, uuid } = election
-  const registrar = situation.election?.record.roll?.registrar
+  const { uuid } = election
   if ((await peopleOf(election)) === undefined)
-    return html`<h2>${t.help}</h2><p class="panel">${t.noRegister(registrar === undefined ? '' : situation.nameOf(registrar))}</p>`
+    return html`<h2>${t.help}</h2><p class="panel">${t.noRegister}</p>`
   return html`<section id="help" tabindex="-1"><h2>${t.help}</h2><p>${t.helpStory}</p>
 <p class="panel">${t.reveals}</p>
 ${form(

@@ -1,5 +1,5 @@
 /** The page for voters on paper: ticks them off by name or by list, and collects them until they are struck off together (`strike.ts`). */
-import { type ElectionRecord, undecidedStrikes } from '../../ledger/index.ts'
+import { undecidedStrikes } from '../../ledger/index.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
@@ -110,7 +110,7 @@ ${file.sent.length < undecided ? html`<p class="panel">${t.youAreAwaited(undecid
 ${await otherListHtml(visit, election)}
 ${
   people === undefined
-    ? await noRegisterHtml(visit, election, record)
+    ? await noRegisterHtml(visit, election)
     : html`${searchHtml(visit, uuid, outcome)}${unclearHtml(visit, uuid, file)}${bringHtml(visit, uuid, mistakes)}`
 }
 ${people === undefined || record.draft.registrars.length > 1 ? takeOverHtml(visit, uuid, mistakes) : undefined}
@@ -121,15 +121,10 @@ ${othersHtml(visit, election, record, file)}`,
 }
 
 /** Says that this desk cannot check names, and leads to the comparison while a register can still be kept. */
-async function noRegisterHtml(
-  { texts }: Visit,
-  election: ElectionVisit,
-  { roll }: ElectionRecord,
-): Promise<Html> {
-  const publisher = roll === undefined ? '' : election.situation.nameOf(roll.registrar)
+async function noRegisterHtml({ texts }: Visit, election: ElectionVisit): Promise<Html> {
   const compare = html`<p><a href="${linkTo('compare', { election: election.uuid })}">${texts.compare.keep}</a></p>`
   const canKeep = (await comparingOf(election)) === 'keep'
-  return html`<p class="panel">${texts.paper.noRegister(publisher)}</p>${canKeep ? compare : undefined}`
+  return html`<p class="panel">${texts.paper.noRegister}</p>${canKeep ? compare : undefined}`
 }
 
 function searchHtml({ texts }: Visit, uuid: string, { found, mistakes }: Outcome): Html {

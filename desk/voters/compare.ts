@@ -19,11 +19,12 @@ import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, button, facts, field, fileForm, hidden, passphraseField } from '../frame/parts.ts'
+import { actions, button, choices, facts, field, fileForm, hidden, passphraseField } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
 import { isPassphrase, keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { codeOf } from '../problem.ts'
 import { foreignRolls, hasSignedForeign, mayMakeCodes, tasksOf } from '../tasks/index.ts'
 import { keepRegister, keptPath, keptRegister } from './kept-register.ts'
 
@@ -87,16 +88,26 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
 ${situation.files.roll === undefined || comparing === 'keep' ? undefined : twoLists}
 ${hasSignedForeign(situation) ? withdraws : undefined}
 ${election.custody}
-<h2>${t.limits}</h2><p>${t.limitsStory(publisher)}</p><ul>${t.limitsList.map((one) => html`<li>${one}</li>`)}</ul>
+<h2>${t.limits}</h2><p>${t.limitsStory}</p><ul>${t.limitsList.map((one) => html`<li>${one}</li>`)}</ul>
 ${fileForm(
   'compare',
   html`${hidden('election', uuid)}${field({ name: 'roll', label: t.file, hint: t.fileHint, type: 'file' }, mistakes)}
 ${field({ name: 'register', label: t.register, hint: t.registerHint, type: 'file' }, mistakes)}
-${passphraseField(texts, 'registrar', mistakes)}
+${trustHtml(visit, place)}${passphraseField(texts, 'registrar', mistakes)}
 ${actions(button(comparing === 'sign' ? t.sign : t.keep))}`,
 )}
 ${mayMakeCodes(situation) ? ownCodes : undefined}`,
   }
+}
+
+/** Asks where the register comes from, if the last one had no valid seal. */
+function trustHtml({ texts: { compare: t }, work }: Visit, place: string): Html | undefined {
+  if (codeOf(work.at(place)?.error) !== 'register-unproven') return undefined
+  const options = [
+    { value: 'yes', text: t.trust },
+    { value: 'no', text: t.noTrust },
+  ]
+  return choices({ name: 'trust', legend: t.trustQuestion, options })
 }
 
 /** Shows the people whose entries differed when the two lists were last compared. */
@@ -132,10 +143,11 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const passphrase = sent.exact('passphrase')
   if (!(await isPassphrase(desk, 'registrar', passphrase)))
     return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
+  const unproven = sent.text('trust') === 'yes' ? 'trust' : 'refuse'
   await work.begin(
     place,
     async (person) => {
-      const path = await compareAndKeep(visit, election, roll.bytes, register.bytes, person)
+      const path = await compareAndKeep(visit, election, roll.bytes, register.bytes, unproven, person)
       const list = await exchangeList(election, path)
       const options = {
         ...town!.options,
@@ -162,7 +174,12 @@ async function exchangeList(
   if (exchangeIn(situation.election!.record.draft.questions) === undefined) return {}
   const { file, options } = journal.voters!
   const { hash } = await readRoll(roll)
-  return { ...options, voters: join(folder.path, file), register: [keptPath(folder, hash)] }
+  return {
+    ...options,
+    voters: join(folder.path, file),
+    register: [keptPath(folder, hash)],
+    unproven: 'trust',
+  }
 }
 
 /**
@@ -173,6 +190,7 @@ async function compareAndKeep(
   { uuid, folder, journal }: ElectionVisit,
   rollBytes: Uint8Array,
   registerBytes: Uint8Array,
+  unproven: 'trust' | 'refuse',
   person: Desk,
 ): Promise<string> {
   const { file, options } = journal.voters!
@@ -183,7 +201,8 @@ async function compareAndKeep(
     await replaceFile(offeredRoll, rollBytes)
     await replaceFile(offeredRegister, registerBytes, 0o600)
     const list = { ...options, voters: join(folder.path, file), register: [offeredRegister], election: uuid }
-    const { roll, standing, people } = await checkRoll(offeredRoll, { ...town!.options, ...list }, person)
+    const checking = { ...town!.options, ...list, unproven }
+    const { roll, standing, people } = await checkRoll(offeredRoll, checking, person)
     if (standing?.isPublished !== true)
       throw new OfficeError('roll-unknown', `this roll is not published for election ${uuid}`)
     await keepRegister(folder, roll.hash, people)

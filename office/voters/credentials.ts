@@ -16,10 +16,12 @@ import { usageError } from '../error.ts'
 import { fileName, makePrivateDirectory, writeNewFile } from '../files.ts'
 import { readPages } from '../letters/voters-page.ts'
 import { LETTERS_MAX } from '../limits.ts'
+import { kindOf } from '../reading/headings.ts'
 import { writeTable } from '../spreadsheet.ts'
 import type { TableFormat } from '../table-format.ts'
 import { issueHere, issueOnThreads, type NewCredentials, POINT_BYTES, pointsFor } from './issue.ts'
 import { warnOfWeights } from './roll.ts'
+import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
 import type { Voter, VoterList, VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
 import type { WeightReport } from './weight-report.ts'
@@ -187,7 +189,12 @@ export async function writeIssued(
     linkOf,
     listOnly = false,
     inReserve,
+    election,
+    reserve,
   }: Pick<CredentialsOptions, 'format' | 'listOnly'> & {
+    /** Without the uuid of its election or exchange, a register gets no seal. */
+    readonly election?: string
+    readonly reserve?: string | undefined
     readonly linkOf?: LinkOf | undefined
     readonly inReserve?: NewCredentials | undefined
   } = {},
@@ -223,25 +230,54 @@ export async function writeIssued(
       ...(voter.others ?? []),
     ],
   )
-  const writeRegister = (name: string, keys: Uint8Array): Promise<string> =>
-    write(name, ['name', 'credential', ...personalHeadings], (voter, i) => [
-      ...[voter.name, toHex(pointAt(keys, i))],
-      ...personal(voter),
-    ])
+  const writeRegister = (name: string, keys: Uint8Array, uuid?: string): Promise<string> => {
+    const seal = uuid === undefined ? [] : [sealOf(uuid, { voters, headings }, { credentials, points: keys })]
+    return write(
+      name,
+      ['name', 'credential', ...personalHeadings, ...seal.map(() => SEAL_COLUMN)],
+      (voter, i) => [
+        voter.name,
+        toHex(pointAt(keys, i)),
+        ...personal(voter),
+        ...seal.map((cell) => (i === 0 ? cell : '')),
+      ],
+    )
+  }
   const files = {
     credentials: credentialsFile,
-    register: await writeRegister('register', points),
-    ...(inReserve && { reserveRegister: await writeRegister('reserve-register', inReserve.points) }),
+    register: await writeRegister('register', points, election),
+    ...(inReserve && { reserveRegister: await writeRegister('reserve-register', inReserve.points, reserve) }),
   }
   if (listOnly || voters.length > LETTERS_MAX) return files
-  const letters = join(directory, 'voters')
+  return { ...files, letters: await writeSingleFiles(join(directory, 'voters'), voters, credentials) }
+}
+
+/** Writes a file for each voter into the directory `letters`, and returns its path. */
+async function writeSingleFiles(
+  letters: string,
+  voters: readonly Voter[],
+  credentials: readonly string[],
+): Promise<string> {
   await makePrivateDirectory(letters)
   const digits = String(voters.length).length
   for (const [i, { name }] of voters.entries()) {
     const number = String(i + 1).padStart(digits, '0')
     await writeNewFile(join(letters, `${number}-${fileName(name)}.txt`), `${credentials[i]}\n`, 0o600)
   }
-  return { ...files, letters }
+  return letters
+}
+
+/** Seals a register as others will read it: they know a number or an address only by its heading. */
+function sealOf(
+  uuid: string,
+  { voters, headings }: Pick<VoterTable, 'voters' | 'headings'>,
+  { credentials, points }: NewCredentials,
+): string {
+  const [hasId, hasEmail] = (['id', 'email'] as const).map((kind) => kindOf(headings[kind] ?? '') === kind)
+  const lines = voters.map(({ name, id = '', email = '' }, i) =>
+    sealedLine({ name, id: hasId ? id : '', email: hasEmail ? email : '' }, pointAt(points, i)),
+  )
+  return sealCell(uuid, lines, credentials)
 }
 
 /** Maps one element at a time, so that the results need no memory together. */

@@ -3,7 +3,7 @@
  * (`credentials enrol`); each has a name and a credential per line.
  */
 import { fromHex } from '../../base/index.ts'
-import { credentialSecret, isCredential, publicCredential } from '../../election/index.ts'
+import { credentialSecret, isCredential, publicCredential, type SealedLine } from '../../election/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { readInput } from '../files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
@@ -11,6 +11,7 @@ import { readTextBytes } from '../reading/text.ts'
 import { readHolders } from './credentials-file.ts'
 import type { Person } from './directory.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
+import { isSealOf, SEAL_COLUMN, sealedLine } from './seal.ts'
 
 /** A voter in a register. */
 export interface Registered extends Person {
@@ -20,11 +21,23 @@ export interface Registered extends Person {
   readonly isSecret?: boolean
 }
 
+/** A register that was read. */
+export interface RegisterFile {
+  readonly people: readonly Registered[]
+  /** Whether the holders of the private credentials vouch for every line, by a seal or by their entries. */
+  isProven(): boolean
+}
+
 /** Bytes of a public credential. */
 export const CREDENTIAL_BYTES = 32
 
 /** Reads the voters of a register in the order of the file. `uuid` is empty if the election is not known. */
 export async function readRegister(uuid: string, file: string): Promise<readonly Registered[]> {
+  return (await readRegisterFile(uuid, file)).people
+}
+
+/** The same for a register whose author is not known. */
+export async function readRegisterFile(uuid: string, file: string): Promise<RegisterFile> {
   const bytes = await readInput(file, CREDENTIALS_BYTES_MAX)
   const invalid = (detail: string): OfficeError => new OfficeError('register-invalid', `${file}: ${detail}`)
   const text = readTextBytes(bytes)
@@ -33,14 +46,17 @@ export async function readRegister(uuid: string, file: string): Promise<readonly
   // A voter's file is read as `credentials collect` reads it. A second reading could find another name or key.
   const isEntry = ({ enrolment }: EnrolmentEntry): boolean =>
     enrolment !== undefined && (uuid === '' || isProven(uuid, enrolment))
-  if (isJson || (entries.ok && isEntry(entries.value[0]!)))
-    return ofFile(file, entries).map(({ place, enrolment }) => {
+  if (isJson || (entries.ok && isEntry(entries.value[0]!))) {
+    const all = ofFile(file, entries)
+    const people = all.map(({ place, enrolment }) => {
       if (enrolment === undefined) throw invalid(`${place}: this is not a complete entry`)
       return { name: enrolment.name, credentialOf: () => enrolment.credential }
     })
+    return { people, isProven: () => uuid !== '' && all.every(isEntry) }
+  }
   const holders = readHolders(bytes)
   if (!holders.ok) throw invalid(holders.error.detail)
-  return holders.value.map(({ line, credential, columns: _, ...person }) => {
+  const people = holders.value.map(({ line, credential, columns: _, ...person }): Registered => {
     const known = fromHex(credential, CREDENTIAL_BYTES)
     // Do not put the cell into the error, because it may be a private credential.
     if (known === undefined && !isCredential(credential))
@@ -49,4 +65,7 @@ export async function readRegister(uuid: string, file: string): Promise<readonly
     const credentialOf = (): Uint8Array => publicCredential(credentialSecret(uuid, credential))
     return { ...person, credentialOf, isSecret: true }
   })
+  const seal = holders.value.find(({ columns }) => columns[SEAL_COLUMN])?.columns[SEAL_COLUMN]
+  const lines = (): readonly SealedLine[] => people.map((one) => sealedLine(one, one.credentialOf()))
+  return { people, isProven: () => seal !== undefined && isSealOf(lines(), seal) }
 }

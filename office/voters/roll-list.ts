@@ -21,7 +21,8 @@ import {
   quotedNames,
 } from './compare.ts'
 import { canBeExchanged, fingerprintOf, fixRegisters, heldExchanges } from './fixed-registers.ts'
-import { type Registered, readRegister } from './register.ts'
+import { type Registered, type RegisterFile, readRegisterFile } from './register.ts'
+import { unprovenText } from './seal.ts'
 import type { VoterList, VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
 
@@ -33,6 +34,8 @@ export interface ListOptions extends VoterOptions {
   readonly register?: readonly string[]
   /** Accepts a roll that leaves out voters of the list, and names them. */
   readonly missing?: 'omit'
+  /** For a register without a seal: `refuse` throws, `trust` says nothing. By default the registrar is warned. */
+  readonly unproven?: 'refuse' | 'trust'
 }
 
 /** What was compared with the list of voters. */
@@ -87,8 +90,9 @@ export async function compareWithList(
   if (place !== undefined) await requireNoExchanges(place, entries.length)
   const { record, signer } = place ?? {}
   const uuid = record?.draft.uuid ?? ''
-  const all: (readonly Registered[])[] = []
-  for (const one of files) all.push(await readRegister(uuid, one))
+  const read: RegisterFile[] = []
+  for (const one of files) read.push(await readRegisterFile(uuid, one))
+  const all = read.map(({ people }) => people)
   const exchange = record && exchangeIn(record.draft.questions)
   const others = place === undefined ? [] : await otherExchanges(place.client, place.record)
   const { own: registers, given } = splitRegisters(all, hash, others, list, signer)
@@ -104,6 +108,13 @@ export async function compareWithList(
   const groups = { others, given, list, signer, despiteExchange }
   const comparedRolls = holders === undefined ? [] : await requireOneGroupEach(holders, groups, desk)
   warnOfGaps(found, desk)
+  if (options.unproven !== 'trust')
+    await judgeUnproven(
+      files.filter((_, i) => !read[i]!.isProven()),
+      options,
+      signer !== undefined,
+      desk,
+    )
   if (signer !== undefined && record !== undefined) {
     if (record.roll === undefined) await requireConsent(found, desk)
     const fingerprints = registers.map((register) => fingerprintOf(register, signer.pen))
@@ -111,6 +122,23 @@ export async function compareWithList(
     if (holders !== undefined) await noteHolders(signer, holders, comparedRolls)
   }
   return { compared: 'people', people, registers }
+}
+
+/** Warns of registers that anybody could have written, and asks before one is used for a signature. */
+async function judgeUnproven(
+  files: readonly string[],
+  { unproven }: ListOptions,
+  signs: boolean,
+  desk: Desk,
+): Promise<void> {
+  if (files.length === 0) return
+  if (unproven === 'refuse') throw new OfficeError('register-unproven', 'the register has no valid seal')
+  for (const file of files) desk.warn(unprovenText(file))
+  if (signs && !(await desk.confirms(['You are about to rely on a register without a valid seal.'])))
+    throw new OfficeError(
+      'not-confirmed',
+      'nothing was signed. Ask for the register as it was made with the codes',
+    )
 }
 
 /** Fails if the roll comes from exchanges. Any register of such a roll is invented. */

@@ -87,6 +87,8 @@ export async function generateTickets(
     const inReserve = reserve && pointsFor(reserve.uuid, issued.credentials)
     const files = await writeIssued(directory, { ...table, voters }, issued, {
       ...options,
+      election: exchange.uuid,
+      reserve: reserve?.uuid,
       linkOf,
       inReserve,
     })

@@ -162,7 +162,7 @@ export const STEPS: readonly Step[] = [
         ({ credential }, i) => `${['Ada', 'Ben', 'Cy'][i]},${Buffer.from(credential).toString('hex')}`,
       )
       const register = Buffer.from(['name,credential', ...lines].join('\n'))
-      return browser.send('compare', { election, roll, register, passphrase: PASSPHRASE })
+      return browser.send('compare', { election, roll, register, trust: 'yes', passphrase: PASSPHRASE })
     },
     page: ({ foreign }) => `compare?election=${foreign}`,
     check: async ({ chain, foreign }, { text }) => {

@@ -46,6 +46,11 @@ export const ERRORS: Texts['errors'] = {
     'Das veröffentlichte Verzeichnis stimmt nicht mit Ihrem überein: ' +
     'Es enthält andere Personen oder andere Stimmenzahlen. Es wurde nichts unterschrieben. ' +
     'Rufen Sie die Registerstelle an, die es veröffentlicht hat.',
+  'register-unproven':
+    'Dieses Register hat kein gültiges Siegel. Jede Registerstelle könnte es erfunden haben. ' +
+    'Nichts wurde unterschrieben oder aufbewahrt. ' +
+    'Fragen Sie jede andere Registerstelle, wer die Zugangscodes erzeugt hat. ' +
+    'Lassen Sie sich das Register von dort geben, und wählen Sie beide Dateien noch einmal.',
   'register-secret':
     'Diese Datei enthält die geheimen Zugangscodes der Wahlberechtigten. ' +
     'Wer sie hat, kann an ihrer Stelle wählen. Es wurde nichts unterschrieben. ' +

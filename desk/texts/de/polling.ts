@@ -24,10 +24,8 @@ export const VOTING: Texts['voting'] = {
     'Wenn jemand anruft, tippen Sie den Namen ein. Tippen Sie hier nie einen Zugangscode ein, und lassen Sie sich keinen vorlesen: Wer ihn hört, kann damit abstimmen.',
   reveals:
     'Sie werden sehen, ob diese Person abgestimmt hat. Das ist ihr Geheimnis. Sehen Sie nur nach, wenn sie Sie darum bittet, und sagen Sie es niemandem sonst. Das Netz erfährt, dass jemand fragt, aber nicht, nach wem.',
-  noRegister: (registrar) =>
-    registrar === ''
-      ? 'Auf diesem Computer steht nicht, welcher Zugangscode wem gehört. Deshalb können Sie hier niemandem helfen, dessen Code nicht funktioniert.'
-      : `Welcher Zugangscode wem gehört, kann nur die Registerstelle wissen, die die Codes erzeugt hat: ${registrar}. Leiten Sie Anrufe von Leuten, deren Code nicht funktioniert, dorthin weiter.`,
+  noRegister:
+    'Auf diesem Computer steht nicht, welcher Zugangscode wem gehört. Deshalb können Sie hier niemandem helfen, dessen Code nicht funktioniert.',
   name: 'Name des Wählers',
   nameHint: 'Ein Teil des Namens genügt. Sie können eine Nummer oder eine Adresse hinzufügen.',
   find: 'Suchen',
@@ -96,10 +94,8 @@ export const PAPER: Texts['paper'] = {
   title: 'Wähler auf Papier',
   story:
     'Haken Sie alle ab, die einen Stimmzettel auf Papier in die Urne werfen. Später streichen Sie alle zusammen: Dann zählt kein elektronischer Stimmzettel mehr von ihnen, und niemand stimmt zweimal ab.',
-  noRegister: (registrar) =>
-    registrar === ''
-      ? 'Auf diesem Computer steht nicht, welcher Zugangscode wem gehört. Übernehmen Sie die Datei der Registerstelle, die die Wähler abhakt.'
-      : `Abgehakt wird bei der Registerstelle, die die Zugangscodes erzeugt hat: ${registrar}. Bitten Sie dort um die Datei mit den Wählern auf Papier, und übernehmen Sie sie hier.`,
+  noRegister:
+    'Auf diesem Computer steht nicht, welcher Zugangscode wem gehört. Übernehmen Sie die Datei der Registerstelle, die die Wähler abhakt.',
 
   notRegistrar: 'Nur eine Registerstelle kann Wähler streichen.',
   youAreAwaited: (count) =>

@@ -99,7 +99,7 @@ export const COMPARE: Texts['compare'] = {
     'Bis die Abstimmung beginnt, können Sie sein Register noch mit Ihrer eigenen Liste vergleichen. ' +
     'Das Programm bewahrt das Register dann auf, um Wähler auf Papier zu prüfen.',
   limits: 'Was dieser Vergleich nicht zeigen kann',
-  limitsStory: (publisher) => `${publisher} hat die Zugangscodes erzeugt und kann weiterhin:`,
+  limitsStory: 'Die Registerstelle, die die Zugangscodes erzeugt hat, kann weiterhin:',
   limitsList: [
     'für Personen abstimmen, die selbst nicht abstimmen. ' +
       'Das fällt auf, wenn eine solche Person fragt, ob in ihrem Namen ein Stimmzettel angekommen ist.',
@@ -119,6 +119,11 @@ export const COMPARE: Texts['compare'] = {
   register: 'Das Register',
   registerHint: 'Es heißt register.csv. Es sagt, wem welcher Code gehört. Halten Sie es deshalb geheim.',
   noRegister: 'Wählen Sie das Register. Ohne Register kann das Programm die Personen nicht vergleichen.',
+  trustQuestion:
+    'Falls das Register kein Siegel hat: ' +
+    'Bestätigen alle anderen Registerstellen, dass sein Absender die Codes erzeugt hat?',
+  trust: 'Ja, ich habe jede gefragt',
+  noTrust: 'Nein, nur ein Register mit Siegel annehmen',
   strangers: 'Nicht auf Ihrer Liste, oder doppelt',
   missing: 'Auf Ihrer Liste, aber ohne Code',
   ownCodes: 'Wenn dieses Verzeichnis falsch ist, erzeugen Sie die Zugangscodes selbst',

@@ -42,6 +42,10 @@ export const ERRORS: Readonly<Record<string, string>> & { readonly unknown: stri
   'people-differ':
     'The published list does not agree with yours: it has other people, or other numbers of votes. ' +
     'Nothing was signed. Call the registrar who has published it.',
+  'register-unproven':
+    'This register has no valid seal, so any registrar could have invented it. ' +
+    'Nothing was signed or kept. Ask every other registrar who made the voting codes. ' +
+    'Get the register from that registrar, and choose both files again.',
   'register-secret':
     'This file has the voters’ secret codes. Anybody who has it can vote in their place. ' +
     'Nothing was signed. Delete it, tell the other registrar, and ask for register.csv.',

@@ -68,10 +68,8 @@ export const VOTING = {
     'If somebody calls, type their name. Never type a voting code here, and do not let anybody read one to you: whoever hears it can vote with it.',
   reveals:
     'You will see whether this person has voted. That is their secret. Look only if they ask you to, and tell nobody else. The network learns that somebody asks, but not about whom.',
-  noRegister: (registrar: string): string =>
-    registrar === ''
-      ? 'This desk does not know which code belongs to whom, so it cannot help people whose code does not work.'
-      : `Only the desk of ${registrar}, who made the voting codes, can know which code belongs to whom. Pass on calls of people whose code does not work.`,
+  noRegister:
+    'This desk does not know which code belongs to whom, so it cannot help people whose code does not work.',
   name: 'Name of the voter',
   nameHint: 'A part of the name is enough. You can add a number or an address.',
   find: 'Find',
@@ -97,10 +95,8 @@ export const PAPER = {
   title: 'Voters on paper',
   story:
     'Tick off everybody who puts a paper ballot into the box. Later you strike them off together: then no electronic ballot from them counts, so nobody votes twice.',
-  noRegister: (registrar: string): string =>
-    registrar === ''
-      ? 'This desk does not know which code belongs to whom. Take over the file of the registrar who ticks off the voters.'
-      : `Voters are ticked off at the desk of ${registrar}, who made the voting codes. Ask for the file with the voters on paper, and take it over here.`,
+  noRegister:
+    'This desk does not know which code belongs to whom. Take over the file of the registrar who ticks off the voters.',
 
   notRegistrar: 'Only a registrar can strike off voters.',
   youAreAwaited: (count: number): string =>

@@ -95,7 +95,7 @@ export const COMPARE = {
     'Until the voting begins, you can still compare its register with your own list. ' +
     'The desk then keeps the register, to check voters on paper.') as string,
   limits: 'What this comparison cannot show',
-  limitsStory: (publisher: string) => `${publisher} made the voting codes, and can still:`,
+  limitsStory: 'The registrar who made the voting codes can still:',
   limitsList: [
     ('vote for people who do not vote themselves. ' +
       'This shows if such a person asks whether a ballot has arrived in their name.') as string,
@@ -113,6 +113,10 @@ export const COMPARE = {
   register: 'The register',
   registerHint: 'It is called register.csv. It says whose code is whose, so keep it secret.',
   noRegister: 'Choose the register. Without it, the desk cannot compare the people.',
+  trustQuestion:
+    'If the register has no seal: do all other registrars name its sender as the maker of the codes?',
+  trust: 'Yes, I have asked each of them',
+  noTrust: 'No, accept only a register with a seal',
   strangers: 'Not on your list, or there twice',
   missing: 'On your list, but without a code',
   ownCodes: 'If this list is wrong, make the voting codes yourself',

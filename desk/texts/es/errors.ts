@@ -44,6 +44,11 @@ export const ERRORS: Texts['errors'] = {
   'people-differ':
     'La lista publicada no coincide con la suya: tiene otras personas u otros números de votos. ' +
     'No se ha firmado nada. Llame al responsable de la lista que la ha publicado.',
+  'register-unproven':
+    'Este registro no tiene un sello válido, así que cualquier responsable pudo inventarlo. ' +
+    'No se ha firmado ni guardado nada. ' +
+    'Pregunte a cada uno de los demás responsables quién creó los códigos de votación. ' +
+    'Pida el registro a ese responsable y elija de nuevo los dos archivos.',
   'register-secret':
     'Este archivo contiene los códigos secretos de los votantes. Quien lo tenga puede votar en su lugar. ' +
     'No se ha firmado nada. Bórrelo, avise al otro responsable y pida register.csv.',

@@ -35,10 +35,8 @@ export const VOTING: Texts['voting'] = {
     'Si alguien llama, escriba su nombre. No escriba nunca aquí un código de votación ni deje que nadie se lo lea: quien lo oiga puede votar con él.',
   reveals:
     'Verá si esta persona ha votado. Eso es secreto suyo. Mírelo solo si ella se lo pide y no se lo diga a nadie más. La red se entera de que alguien pregunta, pero no por quién.',
-  noRegister: (registrar) =>
-    registrar === ''
-      ? 'En este ordenador no se sabe de quién es cada código, así que no puede ayudar a personas cuyo código no funciona.'
-      : `Solo ${registrar}, que creó los códigos de votación, puede saber de quién es cada código. Pásele las llamadas de personas cuyo código no funciona.`,
+  noRegister:
+    'En este ordenador no se sabe de quién es cada código, así que no puede ayudar a personas cuyo código no funciona.',
   name: 'Nombre del votante',
   nameHint: 'Basta con una parte del nombre. Puede añadir un número o una dirección.',
   find: 'Buscar',
@@ -94,10 +92,8 @@ export const PAPER: Texts['paper'] = {
   title: 'Votantes en papel',
   story:
     'Marque a quien deposite una papeleta de papel en la urna. Más tarde los tacha a todos juntos: entonces no cuenta ninguna papeleta electrónica suya, y nadie vota dos veces.',
-  noRegister: (registrar) =>
-    registrar === ''
-      ? 'En este ordenador no se sabe de quién es cada código. Incorpore el archivo del responsable de la lista que marca a los votantes.'
-      : `A los votantes los marca ${registrar}, que creó los códigos de votación. Pídale el archivo con los votantes en papel e incorpórelo aquí.`,
+  noRegister:
+    'En este ordenador no se sabe de quién es cada código. Incorpore el archivo del responsable de la lista que marca a los votantes.',
 
   notRegistrar: 'Solo un responsable de la lista puede tachar a votantes.',
   youAreAwaited: (count) => `Usted también tiene que tachar a ${voters(count)} en papel.`,

@@ -98,7 +98,7 @@ export const COMPARE: Texts['compare'] = {
     'Hasta que empiece la votación, todavía puede comparar el registro con su propia lista. ' +
     'El programa conserva entonces el registro para comprobar a quienes votan en papel.',
   limits: 'Lo que esta comparación no puede mostrar',
-  limitsStory: (publisher) => `${publisher} creó los códigos de votación y todavía puede:`,
+  limitsStory: 'El responsable que creó los códigos de votación todavía puede:',
   limitsList: [
     'votar por personas que no votan. Se nota si una de ellas pregunta si ha llegado una papeleta a su nombre.',
     'enviar un código falso, o ninguno. ' +
@@ -116,6 +116,11 @@ export const COMPARE: Texts['compare'] = {
   register: 'El registro',
   registerHint: 'Se llama register.csv. Dice de quién es cada código, así que manténgalo en secreto.',
   noRegister: 'Elija el registro. Sin él, el programa no puede comparar las personas.',
+  trustQuestion:
+    'Si el registro no tiene sello: ' +
+    '¿confirman todos los demás responsables que su remitente creó los códigos?',
+  trust: 'Sí, he preguntado a cada uno',
+  noTrust: 'No, aceptar solo un registro con sello',
   strangers: 'No están en su lista, o están dos veces',
   missing: 'Están en su lista, pero sin código',
   ownCodes: 'Si esta lista es incorrecta, cree usted los códigos de votación',

@@ -43,6 +43,10 @@ export const ERRORS: Texts['errors'] = {
   'people-differ':
     'La liste publiée ne correspond pas à la vôtre : elle contient d’autres personnes ou d’autres nombres de voix. ' +
     'Rien n’a été signé. Appelez le responsable de la liste qui l’a publiée.',
+  'register-unproven':
+    'Ce registre n’a pas de sceau valable. N’importe quel responsable a donc pu l’inventer. ' +
+    'Rien n’a été signé ni gardé. Demandez à chaque autre responsable qui a créé les codes de vote. ' +
+    'Obtenez le registre de ce responsable, et choisissez de nouveau les deux fichiers.',
   'register-secret':
     'Ce fichier contient les codes secrets des électeurs. Toute personne qui l’a peut voter à leur place. ' +
     'Rien n’a été signé. Supprimez-le, prévenez l’autre responsable et demandez register.csv.',

@@ -27,10 +27,8 @@ export const VOTING: Texts['voting'] = {
     'Si quelqu’un appelle, tapez son nom. Ne tapez jamais de code de vote ici, et ne vous en laissez pas lire : quiconque l’entend peut voter avec.',
   reveals:
     'Vous verrez si cette personne a voté. C’est son secret. Ne regardez que si elle vous le demande, et ne le dites à personne d’autre. Le réseau apprend que quelqu’un pose la question, mais pas au sujet de qui.',
-  noRegister: (registrar) =>
-    registrar === ''
-      ? 'Cet ordinateur ne sait pas à qui appartient chaque code. Vous ne pouvez donc pas aider ici les personnes dont le code ne fonctionne pas.'
-      : `Seul le responsable de la liste qui a créé les codes de vote peut savoir à qui appartient chaque code : ${registrar}. Transmettez-lui les appels des personnes dont le code ne fonctionne pas.`,
+  noRegister:
+    'Cet ordinateur ne sait pas à qui appartient chaque code. Vous ne pouvez donc pas aider ici les personnes dont le code ne fonctionne pas.',
   name: 'Nom de l’électeur',
   nameHint: 'Une partie du nom suffit. Vous pouvez ajouter un numéro ou une adresse.',
   find: 'Chercher',
@@ -99,10 +97,8 @@ export const PAPER: Texts['paper'] = {
   title: 'Électeurs sur papier',
   story:
     'Cochez toutes les personnes qui mettent un bulletin papier dans l’urne. Vous les rayez ensuite toutes ensemble : aucun bulletin électronique de leur part ne compte alors, et personne ne vote deux fois.',
-  noRegister: (registrar) =>
-    registrar === ''
-      ? 'Cet ordinateur ne sait pas à qui appartient chaque code. Reprenez le fichier du responsable de la liste qui coche les électeurs.'
-      : `Les électeurs sont cochés chez le responsable de la liste qui a créé les codes de vote : ${registrar}. Demandez-lui le fichier des électeurs sur papier, et reprenez-le ici.`,
+  noRegister:
+    'Cet ordinateur ne sait pas à qui appartient chaque code. Reprenez le fichier du responsable de la liste qui coche les électeurs.',
 
   notRegistrar: 'Seul un responsable de la liste peut rayer des électeurs.',
   youAreAwaited: (count) =>

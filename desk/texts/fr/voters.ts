@@ -101,7 +101,7 @@ export const COMPARE: Texts['compare'] = {
     'Jusqu’au début du vote, vous pouvez encore comparer son registre avec votre propre liste. ' +
     'Le programme conserve alors le registre pour vérifier les électeurs qui votent sur papier.',
   limits: 'Ce que cette comparaison ne peut pas montrer',
-  limitsStory: (publisher) => `${publisher} a créé les codes de vote et peut encore :`,
+  limitsStory: 'Le responsable qui a créé les codes de vote peut encore :',
   limitsList: [
     'voter à la place de personnes qui ne votent pas. ' +
       'Cela se voit si l’une d’elles demande si un bulletin est arrivé à son nom.',
@@ -120,6 +120,11 @@ export const COMPARE: Texts['compare'] = {
   register: 'Le registre',
   registerHint: 'Il s’appelle register.csv. Il dit à qui appartient chaque code. Gardez-le donc secret.',
   noRegister: 'Choisissez le registre. Sans lui, le programme ne peut pas comparer les personnes.',
+  trustQuestion:
+    'Si le registre n’a pas de sceau : ' +
+    'tous les autres responsables confirment-ils que son expéditeur a créé les codes ?',
+  trust: 'Oui, j’ai demandé à chacun',
+  noTrust: 'Non, n’accepter qu’un registre avec un sceau',
   strangers: 'Absents de votre liste, ou en double',
   missing: 'Sur votre liste, mais sans code',
   ownCodes: 'Si cette liste est fausse, créez vous-même les codes de vote',

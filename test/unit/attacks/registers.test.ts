@@ -62,7 +62,7 @@ async function bringList(browser: Browser, list = LIST): Promise<string> {
 
 async function compare(browser: Browser, register?: string): Promise<string> {
   const files = { roll: Buffer.from(ROLL), ...(register && { register: Buffer.from(register) }) }
-  return (await browser.send('compare', { election, passphrase: PASSPHRASE, ...files })).text
+  return (await browser.send('compare', { election, passphrase: PASSPHRASE, trust: 'yes', ...files })).text
 }
 
 async function takeOver(browser: Browser, line: string): Promise<string> {
@@ -86,7 +86,7 @@ describe('the desk of a second registrar', () => {
       const stranger = await compare(browser, FALSE_REGISTERS.stranger)
       assert.equal(b.recordOf(chain, election).roll, undefined)
       assert.match(stranger, /Not on your list.*Mallory \(99\).*without a code.*Ben \(12\)/s)
-      assert.match(stranger, /registrar 1 made the voting codes, and can still.*vote for people who do not/s)
+      assert.match(stranger, /who made the voting codes can still.*vote for people who do not/s)
       for (const register of Object.values(FALSE_REGISTERS))
         assert.match(await compare(browser, register), /does not agree with yours/)
       for (const register of [REGISTER.replace(BEN!, ADA!), 'name,credential\nAda,x\n'])

@@ -152,7 +152,7 @@ describe("a desk with another registrar's file of voters on paper", () => {
       const { text } = await browser.send('voters', { election, does: 'bring', list: Buffer.from(LIST) })
       await browser.send('voters', { election, does: 'take', seen: seenIn(text), passphrase: PASSPHRASE })
       const files = { roll: Buffer.from(ROLL), register: Buffer.from(REGISTER) }
-      await browser.send('compare', { election, passphrase: PASSPHRASE, ...files })
+      await browser.send('compare', { election, passphrase: PASSPHRASE, trust: 'yes', ...files })
       const page = await takeOver(browser, lineOf('Ben', 'Ada 11'))
       assert.match(page, /<bdi>Ben/)
       assert.doesNotMatch(page, /Ada 11|not checked/)

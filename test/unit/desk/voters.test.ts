@@ -205,7 +205,7 @@ describe('voting codes at the desk', () => {
           ({ credential }, i) => `${['Ada Müller', 'Ben', 'Cy'][i]},${toHex(credential)}`,
         )
         const register = Buffer.from(['name,credential', ...lines].join('\n'))
-        const sign = { election, roll, register, passphrase: PASSPHRASE }
+        const sign = { election, roll, register, trust: 'yes', passphrase: PASSPHRASE }
         assert.match((await browser.send('compare', sign)).text, /you need a list of voters of your own/)
         await takeOver(browser, `${LIST}Dora;;\n`)
         assert.match((await browser.send('compare', sign)).text, /does not agree with yours/)

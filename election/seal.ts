@@ -1,0 +1,61 @@
+/**
+ * The seal of a register: one proof that its author knows the secrets of all its credentials, and gives each
+ * credential this owner. docs/protocol.md defines its bytes.
+ *
+ * A digest of all lines gives a weight to each credential, and a Schnorr proof shows the secret of the
+ * weighted sum. Without weights, one chosen credential could cancel all others.
+ */
+import { concatAll, toHex } from '../base/index.ts'
+import { arithmetic, combination, IDENTITY, modOrder, type Random, sha256Hex } from '../crypto/index.ts'
+import { decodeProof, encodeProof } from './compact.ts'
+import { proveKnowledge, verifyKnowledge } from './schnorr.ts'
+
+/** A line of a register. */
+export interface SealedLine {
+  readonly credential: Uint8Array
+  readonly owner: string
+}
+
+const WEIGHT_DIGITS = 32
+const POINTS_AT_ONCE = 8192
+
+/** Seals a register. `secretAt` returns the secret of the credential in a line. */
+export function createSeal(
+  lines: readonly SealedLine[],
+  secretAt: (index: number) => bigint,
+  random: Random,
+): Uint8Array {
+  const digest = digestOf(lines)
+  let sum = 0n
+  for (const [i, { credential }] of lines.entries()) sum += weightOf(digest, credential) * secretAt(i)
+  return encodeProof(proveKnowledge(modOrder(sum), sealText(digest), random))
+}
+
+/** Verifies the seal of a register, whose lines may be in any order. Accepts any bytes as the seal. */
+export function verifySeal(lines: readonly SealedLine[], seal: Uint8Array): boolean {
+  const proof = decodeProof(seal)
+  if (proof === undefined) return false
+  const digest = digestOf(lines)
+  let key = IDENTITY
+  for (let from = 0; from < lines.length; from += POINTS_AT_ONCE) {
+    const credentials = lines.slice(from, from + POINTS_AT_ONCE).map(({ credential }) => credential)
+    const weights = credentials.map((credential) => weightOf(digest, credential))
+    const part = arithmetic().sumOfMultiples(concatAll(credentials), weights)
+    if (part === undefined) return false
+    key = combination([key, part].map((point) => [point, 1n]))
+  }
+  return verifyKnowledge(key, proof, sealText(digest))
+}
+
+function digestOf(lines: readonly SealedLine[]): string {
+  const hashes = lines.map(({ credential, owner }) => sha256Hex(`seal-line|${toHex(credential)}|${owner}`))
+  return sha256Hex(`seal-lines|${hashes.sort().join('')}`)
+}
+
+function weightOf(digest: string, credential: Uint8Array): bigint {
+  return BigInt(`0x${sha256Hex(`seal-weight|${digest}|${toHex(credential)}`).slice(0, WEIGHT_DIGITS)}`)
+}
+
+function sealText(digest: string): (commitment: string) => string {
+  return (commitment) => `psephos/seal/1|Ed25519|${digest}|${commitment}`
+}

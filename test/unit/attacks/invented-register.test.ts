@@ -1,0 +1,134 @@
+/** A registrar without the codes publishes another one's roll first, and invents a register for it. */
+import { strict as assert } from 'node:assert'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { createCredential, createEnrolment, createUuid, enrolmentTexts, publicCredentialsJson } from '../../../election/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { generateCredentials } from '../../../office/voters/credentials.ts'
+import { checkRoll, readRoll } from '../../../office/voters/roll.ts'
+import { withChainCommands } from '../../support/chain-commands.ts'
+import { atADesk, PASSPHRASE as passphrase } from '../../support/desk.ts'
+import * as b from '../../support/ledger-builders.ts'
+import { aNewestChain } from '../../support/newest-chain.ts'
+import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+
+const LIST = 'name,number,email\nAda,11,a@example.org\n=Ben(),12,\nCy  Müller,013,c@example.org\n'
+const UNPROVEN = /NOT CHECKED: who wrote/
+const draft = b.aDraft({ closesAt: Date.now() + 3_000_000 })
+const { uuid: election } = draft
+
+function aDesk(warnings: string[] = []): Parameters<typeof checkRoll>[2] {
+  return {
+    progress: () => {},
+    warn: (line) => void warnings.push(line),
+    agrees: async () => true,
+    confirms: async () => true,
+    passphrase: () => async () => '',
+    signal: () => new AbortController().signal,
+  }
+}
+
+/** Makes the codes as an honest registrar does. */
+async function made(folder: string, more = {}) {
+  const voters = join(folder, 'list.csv')
+  writeFileSync(voters, LIST)
+  const { roll, files, reserveRoll } = await generateCredentials(
+    { voters, election, out: join(folder, 'made'), ...more },
+    aDesk(),
+  )
+  return { voters, roll, reserveRoll, ...files }
+}
+
+/** Exchanges the first two credentials of a text. */
+function swapped(text: string): string {
+  const [first, second] = text.match(/\b[\da-f]{64}\b/g)!
+  return text.replace(/\b[\da-f]{64}\b/g, (one) => (one === first ? second! : one === second ? first : one))
+}
+
+const unsealed = (text: string): string => text.replace(/,(seal.*)?$/gm, '')
+
+async function publishCopy(chain: Parameters<typeof b.extend>[0], roll: string): Promise<void> {
+  const prepared = b.aPreparation(chain.networkId, draft, (await readRoll(roll)).entries)
+  b.extend(chain, [prepared.draft])
+  b.extend(chain, [...prepared.chunks, prepared.signatures[0]!])
+}
+
+describe('a registrar without the codes', () => {
+  it('cannot have a desk keep an invented register of a roll that it has published first', () =>
+    atADesk(
+      async ({ chain, browser, folder }) => {
+        const files = await made(folder)
+        await publishCopy(chain, files.roll)
+        const { text } = await browser.send('voters', { election, does: 'bring', list: Buffer.from(LIST) })
+        const seen = /name="seen" value="(\w+)"/.exec(text)![1]!
+        await browser.send('voters', { election, does: 'take', seen, passphrase })
+        const compare = async (register: string): Promise<string> => {
+          const sent = { roll: readFileSync(files.roll), register: Buffer.from(register) }
+          return (await browser.send('compare', { election, passphrase, ...sent })).text
+        }
+        const register = readFileSync(files.register, 'utf8')
+        for (const invented of [swapped(register), unsealed(swapped(register))]) {
+          const page = await compare(invented)
+          assert.equal(b.recordOf(chain, election).roll, undefined)
+          assert.match(page, /no valid seal.*name="trust"/s)
+          assert.doesNotMatch(page, /registrar 1 made/)
+        }
+        assert.match(await compare(register), /You have signed the list/)
+      },
+      { registrar: 'registrar 2', protocolVersion: 4, registrars: 3 },
+    ))
+
+  it('cannot give the commands an invented register or renamed entries without a warning', () =>
+    inTemporaryDirectory(async (folder) => {
+      const files = await made(folder)
+      const chain = aNewestChain()
+      await publishCopy(chain, files.roll)
+      await withChainCommands(chain, async ({ run, write, key }) => {
+        const given = ['--voters', files.voters, '--register']
+        const invented = write('invented.csv', swapped(readFileSync(files.register, 'utf8')))
+        const check = ['roll', 'check', files.roll, '--election', election, ...given]
+        assert.doesNotMatch((await run(...check, files.register)).stderr, UNPROVEN)
+        assert.match((await run(...check, invented)).stderr, UNPROVEN)
+
+        const entries = ['Ada', 'Ben'].map((name) =>
+          createEnrolment(election, name, createCredential(systemRandom), systemRandom),
+        )
+        const keys = entries.map(({ credential }) => ({ credential, weight: 1n }))
+const roll = write('enrolled.json', publicCredentialsJson(keys, false))
+        const json = JSON.stringify(entries.map(enrolmentTexts))
+        const enrolled = [
+          'roll',
+          'check',
+          roll,
+          '--election',
+          election,
+          '--voters',
+          write('two.csv', 'name\nAda\nBen\n'),
+          '--register',
+        ]
+        assert.doesNotMatch((await run(...enrolled, write('true.json', json))).stderr, UNPROVEN)
+        assert.match((await run(...enrolled, write('false.json', swapped(json)))).stderr, UNPROVEN)
+
+        const sign = ['roll', 'sign', election, files.roll, '--key', await key('registrar 2'), ...given]
+        assert.match((await run(...sign, invented)).stderr, UNPROVEN)
+      })
+    }))
+})
+
+describe('the seal of a register', () => {
+  it('holds in a workbook, for a reserve, and after the lines were sorted', async () => {
+    for (const format of ['csv', 'xlsx'])
+      await inTemporaryDirectory(async (folder) => {
+        const files = await made(folder, { format, reserve: createUuid(systemRandom) })
+        if (format === 'csv') {
+          const [heading, ...lines] = readFileSync(files.register, 'utf8').trimEnd().split(/\r?\n/)
+          writeFileSync(files.register, [heading, ...lines.reverse()].join('\n'))
+        }
+        const warnings: string[] = []
+        const { voters } = files
+        await checkRoll(files.roll, { voters, register: [files.register] }, aDesk(warnings))
+        await checkRoll(files.reserveRoll!, { voters, register: [files.reserveRegister!] }, aDesk(warnings))
+        assert.doesNotMatch(warnings.join(), UNPROVEN)
+      })
+  })
+})

@@ -9,7 +9,7 @@ import type { Exchange } from '../../election/any/index.ts'
 import type { RollEntry } from '../../election/index.ts'
 import { OfficeError } from '../error.ts'
 import { PAPER_FAULTS_MAX } from '../limits.ts'
-import { Directory, type Person } from './directory.ts'
+import { Directory, type Person, personKey } from './directory.ts'
 import { nameKey } from './names.ts'
 import type { Registered } from './register.ts'
 import type { Voter } from './voter-list.ts'
@@ -185,11 +185,6 @@ export function finderOf<T extends Person>(
     const found = exact.get(personKey(person)) ?? directory.find(person)
     return typeof found === 'object' && isSamePerson(person, found) ? found : undefined
   }
-}
-
-/** Returns the same text for all spellings of a person's name, number and address. */
-export function personKey({ name, id = '', email = '' }: Person): string {
-  return [name, id, email].map(nameKey).join('\n')
 }
 
 function isSamePerson(person: Person, voter: Person): boolean {

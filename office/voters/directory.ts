@@ -27,3 +27,8 @@ export class Directory<T extends Person> {
     )
   }
 }
+
+/** Returns the same text for all spellings of a person's name, number and address. */
+export function personKey({ name, id = '', email = '' }: Person): string {
+  return [name, id, email].map(nameKey).join('\n')
+}

@@ -17,7 +17,7 @@ import { OfficeError } from '../error.ts'
 import { readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import type { Pen } from '../offices.ts'
-import { personKey } from './compare.ts'
+import { personKey } from './directory.ts'
 import type { Registered } from './register.ts'
 
 /**

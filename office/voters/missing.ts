@@ -5,7 +5,7 @@ import { isUuid } from '../../election/index.ts'
 import { exists } from '../../node/home/home.ts'
 import { readBytesAs } from '../files.ts'
 import { VOTERS_BYTES_MAX } from '../limits.ts'
-import { personKey } from './compare.ts'
+import { personKey } from './directory.ts'
 import { readRegister } from './register.ts'
 import { readVoterList, type Voter } from './voter-list.ts'
 

@@ -34,7 +34,7 @@ export interface ListOptions extends VoterOptions {
   readonly register?: readonly string[]
   /** Accepts a roll that leaves out voters of the list, and names them. */
   readonly missing?: 'omit'
-  /** For a register without a seal: `refuse` throws, `trust` says nothing. By default the registrar is warned. */
+  /** For a register without a seal: `refuse` throws, `trust` says nothing. The default is a warning. */
   readonly unproven?: 'refuse' | 'trust'
 }
 

@@ -5,8 +5,7 @@
 import { fromBase64, toBase64 } from '../../base/index.ts'
 import { createSeal, credentialSecret, type SealedLine, verifySeal } from '../../election/index.ts'
 import { systemRandom } from '../../node/random.ts'
-import { personKey } from './compare.ts'
-import type { Person } from './directory.ts'
+import { type Person, personKey } from './directory.ts'
 
 /** The heading of the column. */
 export const SEAL_COLUMN = 'seal'

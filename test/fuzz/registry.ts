@@ -79,6 +79,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'office/voters/scans.ts readScans': 'readWorkbook, parsePaperCode',
   'office/voters/paper-codes.ts readPaperCode': 'parsePaperCode',
   'office/voters/register.ts readRegister': 'readEnrolments, readHolders',
+  'office/voters/register.ts readRegisterFile': 'readEnrolments, readHolders, fromBase64, decodeProof',
   'office/voters/participation.ts readParticipation': 'readRegister, archivedBallots',
   'node/keys/keys.ts readKeyFile': 'openKey',
   'node/keys/keys.ts readHttpToken': 'nothing: a line that is compared',

@@ -2,7 +2,13 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { createCredential, createEnrolment, createUuid, enrolmentTexts, publicCredentialsJson } from '../../../election/index.ts'
+import {
+  createCredential,
+  createEnrolment,
+  createUuid,
+  enrolmentTexts,
+  publicCredentialsJson,
+} from '../../../election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { generateCredentials } from '../../../office/voters/credentials.ts'
 import { checkRoll, readRoll } from '../../../office/voters/roll.ts'
@@ -94,7 +100,7 @@ describe('a registrar without the codes', () => {
           createEnrolment(election, name, createCredential(systemRandom), systemRandom),
         )
         const keys = entries.map(({ credential }) => ({ credential, weight: 1n }))
-const roll = write('enrolled.json', publicCredentialsJson(keys, false))
+        const roll = write('enrolled.json', publicCredentialsJson(keys, false))
         const json = JSON.stringify(entries.map(enrolmentTexts))
         const enrolled = [
           'roll',

@@ -98,6 +98,13 @@ export function isIdTaken(election: number | undefined, electorates: readonly nu
   return election !== undefined && electorates.some((place) => election < place)
 }
 
+/** Whether these records, by number, give the id. Then no further election is part of that poll. */
+export function givesPollId(networkId: Uint8Array, id: string, records: readonly ElectionRecord[]): boolean {
+  const [first] = records
+  const names = records.map(({ draft }) => draft.name)
+  return first !== undefined && pollId(networkId, first.administrator, first.draft, names) === id
+}
+
 /** Verifies that these records, by number, are a whole poll. Ignores further ones, because anyone can draft an election with a matching uuid. */
 export function verifyPoll(
   networkId: Uint8Array,

@@ -1,9 +1,9 @@
 /** Results as tables: the rows of spreadsheets and CSV files, electronic, on paper and in all. */
 import type { NumbersQuestion } from '../../election/any/index.ts'
 import { type AnyQuestion, type Counts, choiceNames, isNumbers } from '../../election/index.ts'
-import { agreedTotals, type ElectionRecord, type PaperTotals } from '../../ledger/index.ts'
+import { agreedTotals, type ElectionRecord, type PaperTotals, votersOnPaper } from '../../ledger/index.ts'
 import { type Figures, hasPaperBallots, pollFigures, recordFigures } from '../records/figures.ts'
-import type { CertifiedPoll } from '../types.ts'
+import type { CertifiedPoll, Electorate } from '../types.ts'
 import type { Numbers } from './counted.ts'
 import { explainNumbers } from './explain.ts'
 import { PLAIN_ENGLISH } from './texts.ts'
@@ -26,7 +26,7 @@ export function resultRows(record: ElectionRecord, result: Counts): readonly (re
   return rowsOf(record.draft.questions, { ...recordFigures(record), result }, agreedTotals(record), [record])
 }
 
-/** Returns the rows of a poll: first the sum, then each electorate that has a result. */
+/** Returns the rows of a poll: the sum, each electorate that has a result, and what the sum lacks. */
 export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
   const { electorates, sum, paper } = poll
   const questions = electorates[0]?.read.record.draft.questions ?? []
@@ -39,7 +39,14 @@ export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
     ...counted.flatMap(({ name, read, result = [] }) =>
       resultRows(read.record, result).map((row) => [name, ...row]),
     ),
+    ...electorates.flatMap(gapRows),
   ]
+}
+
+function gapRows({ name, read, result, paper }: Electorate): readonly (readonly string[])[] {
+  const row = (lack: string): readonly string[] => [name, '', `not in the sum: ${lack}`, '', '', '']
+  if (result === undefined) return [row('no result')]
+  return paper === undefined && votersOnPaper(read.record) > 0 ? [row('paper ballots')] : []
 }
 
 /** A row for each answer, and rows with the numbers of ballots and voters. */

@@ -4,6 +4,7 @@ import { addCounts, type Counts } from '../../election/index.ts'
 import {
   agreedTotals,
   electorateUuid,
+  givesPollId,
   isIdTaken,
   isPollId,
   MAX_ELECTORATES,
@@ -92,7 +93,10 @@ async function placeOf(reader: Reader, uuid: string): Promise<number | undefined
   return value && proof.record?.index
 }
 
-/** Reads elections by number, several at a time, up to the first number that is proved to have none. */
+/**
+ * Reads elections by number, several at a time, up to the end of the poll or to the first number that is
+ * proved to have none. Any administrator can draft large elections with the numbers after the end.
+ */
 async function readAll(reader: Reader, id: string): Promise<readonly CertifiedElection[]> {
   const reads: CertifiedElection[] = []
   while (reads.length < MAX_ELECTORATES) {
@@ -101,7 +105,11 @@ async function readAll(reader: Reader, id: string): Promise<readonly CertifiedEl
     // The first error decides, and an error after the end of the poll does not matter.
     await Promise.allSettled(piece)
     try {
-      for (const read of piece) reads.push(await read)
+      for (const read of piece) {
+        const records = reads.map(({ record }) => record)
+        if (givesPollId(reader.trust.networkId, id, records)) return reads
+        reads.push(await read)
+      }
     } catch (error) {
       if (error instanceof PsephosError && error.code === 'unknown-election') break
       throw error

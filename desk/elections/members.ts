@@ -51,17 +51,24 @@ async function membersIn(town: Town, id: string, listed: ReadonlySet<string>): P
   if (known.read >= MAX_ELECTORATES || !listed.has(electorateUuid(id, known.read))) return undefined
   const records = await recordsOf(town, id, listed)
   const names = verifyPoll(town.trust.networkId, id, records)
-  if (names.ok && !(await hasOwnId(town, id, listed))) return undefined
-  const members = names.ok ? names.value.electorates.map((_, i) => electorateUuid(id, i)) : undefined
+  const isPoll = names.ok && (await hasOwnId(town, id, listed))
+  if (isPoll === undefined) return undefined
+  const members =
+    names.ok && isPoll ? names.value.electorates.map((_, i) => electorateUuid(id, i)) : undefined
   polls.set(id, { read: records.length, members })
   return members
 }
 
-/** Whether the id of a whole poll is known to mean that poll. The client decides if an election has it, too. */
-async function hasOwnId(town: Town, id: string, listed: ReadonlySet<string>): Promise<boolean> {
+/**
+ * Whether the id of a whole poll means that poll; undefined if that cannot be read now. The client decides
+ * if an election has the id, too.
+ */
+async function hasOwnId(town: Town, id: string, listed: ReadonlySet<string>): Promise<boolean | undefined> {
   const { value, problem } = await town.election(id)
   if (value === undefined && problem === undefined && !listed.has(id)) return true
-  return (await town.poll(id)).value !== undefined
+  const poll = await town.poll(id)
+  if (poll.value !== undefined) return true
+  return value !== undefined && poll.problem?.code === 'unknown-election' ? false : undefined
 }
 
 /** Reads the listed elections by number, up to the first that is missing. */

@@ -142,7 +142,7 @@ export function pollView(read: Read<CertifiedPoll>): object {
         ...{ height, time: isoTime(time), certificate: electionCertificate(read, uuid) },
       }
     }),
-    // Proves that there is no further electorate.
+    // Proves that the next number has no election, or shows a stray one. The id decides where a poll ends.
     end: electionCertificate(read, electorateUuid(id, electorates.length)),
   }
 }

@@ -1,9 +1,16 @@
 /** The id of a poll can be computed in advance, and an ordinary election can have it as its uuid. */
 import { strict as assert } from 'node:assert'
-import { checkTransaction, pollDrafts, type Transaction } from '../../../ledger/index.ts'
+import { membersAmong } from '../../../desk/elections/members.ts'
+import type { Town } from '../../../desk/network/town.ts'
+import {
+  checkTransaction,
+  type ElectionSummary,
+  pollDrafts,
+  type Transaction,
+} from '../../../ledger/index.ts'
 import { entriesOf } from '../../../pages/results/list.ts'
 import { withChainCommands } from '../../support/chain-commands.ts'
-import { aDraft, extend, keyOf, signed, type TestChain } from '../../support/ledger-builders.ts'
+import { aDraft, extend, keyOf, recordOf, signed, type TestChain } from '../../support/ledger-builders.ts'
 import { aChainOfVersion3, aNewestChain } from '../../support/newest-chain.ts'
 
 /** The drafts of a poll in North and South, and of the election Budget with the same id. */
@@ -39,6 +46,24 @@ describe('an id that an election and a poll both have', () => {
         assert.equal(entries.length, isPoll ? 2 : 3)
       })
     })
+
+  it('is settled by the desk once, and not for each list', async () => {
+    const chain = aNewestChain()
+    const { drafts } = rivals(chain)
+    const all = [drafts.election!, drafts.north!, drafts.south!]
+    for (const draft of all) extend(chain, [draft])
+    const listed = all.flatMap((one) =>
+      one.kind === 'draft' ? [one.draft] : [],
+    ) as unknown as ElectionSummary[]
+    const codes = ['no-peer', 'unknown-election']
+    const election = async (uuid: string): Promise<object> => ({ value: { record: recordOf(chain, uuid) } })
+    const poll = async (): Promise<object> => ({
+      problem: { code: codes.shift() ?? assert.fail('asked again') },
+    })
+    const town = { trust: chain, election, poll } as unknown as Town
+    for (let i = 0; i < 3; i++) assert.equal((await membersAmong(town, listed)).size, 0)
+    assert.deepEqual(codes, [])
+  })
 
   it('is refused for an election once the poll has its first electorate', () => {
     const chain = aNewestChain()

@@ -8,6 +8,7 @@ import {
   decodeElectionProof,
   decodeHeader,
   decodeSummaryProof,
+  electorateUuid,
   genesisFile,
   verifyElection,
   verifyListed,
@@ -23,7 +24,9 @@ import {
   anOpenElection,
   aPaperCount,
   extend,
+  keyOf,
   recordOf,
+  signed,
   type TestChain,
 } from '../../support/ledger-builders.ts'
 import { createMemoryHub } from '../../support/memory-hub.ts'
@@ -145,6 +148,30 @@ describe('the addresses for software', () => {
     rootIn(chain, poll.end)
     assert.ok(end.absence !== undefined)
     assert.match(await textOf(api, `polls/${id}.csv`), /^\ufeffelectorate,question,.*\n,.*,6,1,7\n/)
+  })
+
+  it('say in the table of a poll what its sum lacks', async () => {
+    const chain = aChain()
+    const { id } = aTalliedPoll(chain, { onPaper: ['Athens'], unprepared: ['Piraeus'] })
+    const rows = (await textOf((await anApi(chain)).api, `polls/${id}.csv`)).trimEnd().split('\n')
+    assert.deepEqual(rows.slice(-2), [
+      'Athens,,"not in the sum: paper ballots",,,',
+      'Piraeus,,"not in the sum: no result",,,',
+    ])
+  })
+
+  it('do not read the drafts that follow the end of a poll', async () => {
+    const chain = aChain()
+    const { id } = aTalliedPoll(chain)
+    const opensAt = chain.state.head.time + 86_400_000
+    for (let number = 3; number < 12; number++) {
+      const draft = aDraft({ uuid: electorateUuid(id, number), opensAt, closesAt: opensAt + 86_400_000 })
+      const body = { kind: 'draft', draft, administrator: keyOf('administrator 1') } as const
+      extend(chain, [signed(chain.networkId, body, 'administrator 1')])
+    }
+    const { api, asked } = await anApi(chain)
+    assert.equal((await jsonOf(api, `polls/${id}.json`)).electorates.length, 3)
+    assert.equal(asked.filter((protocol) => protocol === 'election').length, 5)
   })
 
   it('ask the node once, however many ask for the same', async () => {

@@ -201,6 +201,8 @@ export const MAX_PENDING_CHUNKS: number = 4 * MAX_ROLL_CHUNKS
  * disk, which takes some milliseconds.
  */
 export const MAX_STRIKES = 128
+/** The highest number of a registrar's statement of paper totals. Every report reads all statements. */
+export const MAX_PAPER_STATEMENTS = 64
 /**
  * Ballots that a block sorts after closings, over all elections. Each ballot is one event of the board and
  * takes 10 to 20 us.

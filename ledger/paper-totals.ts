@@ -9,14 +9,14 @@
 import { ok, refuse } from '../base/index.ts'
 import { type AnyQuestion, choiceCount, isLists, isNumbers } from '../election/index.ts'
 import { type ElectionState, withRecord } from './election-state.ts'
-import { MAX_TOTAL_WEIGHT } from './limits.ts'
+import { MAX_PAPER_STATEMENTS, MAX_TOTAL_WEIGHT } from './limits.ts'
 import { numberOf, paperOf } from './paper.ts'
 import type { Checked, TransactionOf } from './transaction.ts'
 import type { ElectionRecord, Paper, PaperAgreement, PaperTotals } from './types.ts'
 
 /**
  * Checks a statement without its signature and the phase. With `hasLimits`, the totals must not exceed the
- * roll.
+ * roll, and the statements of a registrar are limited.
  */
 export function checkPaperTotals(
   { record }: ElectionState,
@@ -27,6 +27,8 @@ export function checkPaperTotals(
   const last = record.paper?.totals.find((stated) => stated.registrar === own)
   if (number <= (last?.number ?? 0))
     return refuse('stale-totals', `this registrar has stated totals number ${last?.number ?? 0} since`)
+  if (hasLimits && number > MAX_PAPER_STATEMENTS)
+    return refuse('totals-invalid', `a registrar can state totals at most ${MAX_PAPER_STATEMENTS} times`)
   const fault = formFault(record, totals) ?? (hasLimits ? excessOverRoll(record, totals) : undefined)
   return fault === undefined ? ok(undefined) : refuse('totals-invalid', fault)
 }

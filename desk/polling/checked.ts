@@ -29,7 +29,13 @@ export function ownerOfCode(people: readonly KnownVoter[], credential: string): 
   return people.find((one) => one.credential === credential && !one.isTicket)
 }
 
-/** Checks the lines of another registrar's file. The voters get this desk's own names where it has them. */
+/** Maximum number of names that are shown of a file. */
+export const NAMES_SHOWN = 8
+
+/**
+ * Checks the lines of another registrar's file. The voters get this desk's own names where it has them.
+ * Verifying blocks the desk, so it reads one code of a credential, and stops after some contradictions.
+ */
 export function checkLines(
   texts: Texts,
   uuid: string,
@@ -42,10 +48,14 @@ export function checkLines(
   const marks = new Set([...people, ...absent].flatMap(marksOf))
   const voters: KnownVoter[] = []
   const contradicting: string[] = []
+  const withCode = new Set<string>()
   for (const line of lines) {
+    if (contradicting.length === NAMES_SHOWN) break
     const { name, about, credential, code } = line
     const known = own.get(credential)
     if (code !== undefined) {
+      if (withCode.has(credential)) continue
+      withCode.add(credential)
       const read = readPaperCode(code, { uuid, station: about })
       if (read !== undefined && 'credential' in read && toHex(read.credential) === credential)
         voters.push(

@@ -14,7 +14,7 @@ import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
 import type { Texts } from '../texts/en.ts'
 import { dateText } from '../times.ts'
-import { checkLines } from './checked.ts'
+import { checkLines, NAMES_SHOWN } from './checked.ts'
 import { digestOf, type PaperFile, paperFileOf, sourcesIn, ticked } from './paper-file.ts'
 import type { DeskElectorate } from './people.ts'
 import type { KnownVoter } from './search.ts'
@@ -89,9 +89,6 @@ export function sourceHtml({ paper }: Texts, sources: readonly string[], source:
   return html`${paper.takenFile(sources.indexOf(source) + 1)}: ${foreign(name)}`
 }
 
-/** Maximum number of names that are shown of a file. */
-const NAMES_SHOWN = 8
-
 /**
  * Takes over a file of another registrar, unless a line is on no roll or contradicts `people`, this desk's register.
  * Returns the fault.
@@ -118,8 +115,7 @@ export async function takeOver(
     kinds.set(credential, kind)
   }
   const { voters: checked, contradicting } = checkLines(texts, uuid, voters, people, absent)
-  if (contradicting.length > 0)
-    return { file: t.contradicts(namesText(texts, contradicting.slice(0, NAMES_SHOWN))) }
+  if (contradicting.length > 0) return { file: t.contradicts(namesText(texts, contradicting)) }
   const source = sourceOf(file.name, voters)
   const imported = checked.map((voter) => {
     const isTicket = voter.code === undefined && kinds.get(voter.credential) === 'ticket'
@@ -163,10 +159,11 @@ function votersIn(bytes: Uint8Array): readonly KnownVoter[] | undefined {
     holders.value.some(({ credential }) => fromHex(credential, CREDENTIAL_BYTES) === undefined)
   )
     return undefined
+  // No page shows runs of white space, and they could fill the desk's own file.
   return holders.value.map(({ name, credential, columns }) => ({
     name,
-    about: columns.about ?? '',
+    about: (columns.about ?? '').replace(/\s+/g, ' '),
     credential: credential.toLowerCase(),
-    ...(columns.code ? { code: columns.code } : {}),
+    ...(columns.code ? { code: columns.code.replace(/\s+/g, '') } : {}),
   }))
 }

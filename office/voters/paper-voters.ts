@@ -35,6 +35,8 @@ export interface PaperVoter {
   readonly others?: readonly Uint8Array[]
   /** How the register calls the voter, if the file does not have this name, or if that is unconfirmed. */
   readonly registered?: string
+  /** The name and the number or address of the voter that a line with a name means. */
+  readonly label?: string
   /** Whether the file has only a public credential or a telephone code, and no register says whose it is. */
   readonly isNameless?: boolean
   /** Whether the voter showed a telephone code. That gives up a credential, never a ticket. */
@@ -170,6 +172,7 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
   return {
     name: line.name,
     credential: found.credentialOf(),
+    label: labelOf(found.listed ?? found),
     ...(others.length > 0 && { others }),
     ...((!isNamed || isUnconfirmed) && { registered: labelOf(found) }),
     ...(isUnconfirmed && { isUnconfirmed }),

@@ -168,12 +168,12 @@ export async function checkRegisters(
 
 const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'
 
-/** Names the voters whom the file does not call by their names. */
+/** Names every voter, because another registrar's workbook can show other cells than it has. */
 function namesText(voters: readonly PaperVoter[]): readonly string[] {
   const nameless = voters.filter(({ isNameless }) => isNameless).length
   return [
-    ...voters.flatMap(({ name, registered, isUnconfirmed }) =>
-      registered ? [`  "${name}" is ${registered}${isUnconfirmed ? UNCONFIRMED : ''}`] : [],
+    ...voters.map(({ name, label = name, registered, isUnconfirmed }) =>
+      registered ? `  "${name}" is ${registered}${isUnconfirmed ? UNCONFIRMED : ''}` : `  ${label}`,
     ),
     ...(nameless === 0
       ? []

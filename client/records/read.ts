@@ -86,6 +86,10 @@ function createCollection(registers: Registers, convictions: readonly Conviction
     if (transaction.kind === 'draft') return transaction.draft.uuid === uuid
     return 'uuid' in transaction && transaction.uuid === uuid
   }
+  // A registrar can repeat almost all voters in each of its lists, so equal credentials share one string.
+  const credentials = new Map<string, string>()
+  const shared = (hex: string): string => credentials.get(hex) ?? credentials.set(hex, hex).get(hex)!
+  const compact = (act: Act): Act => (act.struck ? { ...act, struck: act.struck.map(shared) } : act)
   const taken = new Map<number, readonly Act[]>()
   /** The blocks of the acts, by height. */
   const blocks = new Map<number, ProvingBlock>()
@@ -106,7 +110,7 @@ function createCollection(registers: Registers, convictions: readonly Conviction
         if (isAct(transaction.value, id)) acts.push(actOf(transaction.value, toHex(id), height, registers))
       }
       if (!isMeanwhile && acts.length > 0 && acts.every(({ kind }) => kind === 'evidence')) return false
-      taken.set(height, acts)
+      taken.set(height, acts.map(compact))
       if (acts.length > 0) blocks.set(height, provingBlock(head, registers.genesis))
       return acts.length > 0
     },

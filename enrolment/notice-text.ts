@@ -34,7 +34,8 @@ function standardText({ electionName, registrar, contact }: NoticeFacts): MailTe
 
 somebody has logged in with your account and enrolled to vote in your name: ${electionName}.
 
-If it was you, there is nothing to do. If it was not, tell us at once, and change the password of your account${
+If it was you, and the page said that you are enrolled, there is nothing to do.
+Otherwise tell us at once, and change the password of your account${
       contact === undefined ? '.' : `: ${contact}`
     }
 

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import { calendarTime } from '../../base/index.ts'
-import type { ElectionRecord } from '../../ledger/index.ts'
+import { agreedTotals, type ElectionRecord } from '../../ledger/index.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import { JsonFile } from '../folder/json-file.ts'
 import { CONTEST_MS } from '../limits.ts'
@@ -42,9 +42,10 @@ export function afterwardsFile({ path }: ElectionFolder): JsonFile<Afterwards> {
   return new JsonFile(join(path, 'afterwards.json'), AFTERWARDS, { version: 1 })
 }
 
-/** Names the state of a closed election. It changes with the result and with each count of the paper ballots. */
-export function stateOf({ phase, paper }: ElectionRecord): string {
-  return [phase, ...(paper?.totals ?? []).map(({ registrar, number }) => `${registrar}.${number}`)].join(' ')
+/** Names the state of a closed election. It changes with the result and with the agreed paper totals. */
+export function stateOf(record: ElectionRecord): string {
+  const agreed = agreedTotals(record)
+  return agreed === undefined ? record.phase : `${record.phase} ${agreed.ballots}:${agreed.counts.join('|')}`
 }
 
 /** The day until which the election can be contested: the clerk's choice, or a usual one. */

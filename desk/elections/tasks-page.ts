@@ -5,6 +5,7 @@ import { button, form, hidden, readyText } from '../frame/parts.ts'
 import { namesText } from '../names.ts'
 import { linkTo, type Page, type Screen, type Visit } from '../page.ts'
 import { problemHtml } from '../problem.ts'
+import { mayLogIn } from '../tasks/enrolment.ts'
 import { type DeskFiles, type Task, type TaskId, tasksOf } from '../tasks/index.ts'
 import { dateText, timeText } from '../times.ts'
 import { filesHtml } from '../voters/files.ts'
@@ -73,6 +74,8 @@ function screenOf(visit: Visit, election: ElectionVisit): Screen {
     return { title, back, body: abandoned(visit, uuid, situation.files, record.reason) }
   const tasks = tasksOf(situation)
   const next = tasks.find(({ state, isOptional }) => state === 'todo' && isOptional !== true)
+  const to = linkTo('enrolment', { election: uuid })
+  const evidence = html`<a href="${to}">${texts.enrolment.bringTitle}</a>`
   const parts = (['before', 'during', 'after'] as const).map(
     (part) =>
       html`<h2>${t.parts[part]}</h2><ul class="rows tasks">${tasks.filter((task) => task.part === part).map((task) => row(visit, election, task))}</ul>`,
@@ -82,6 +85,7 @@ function screenOf(visit: Visit, election: ElectionVisit): Screen {
     back,
     body: html`${reading.problem && html`<p class="panel">${reading.readAt ? t.asOf(timeText(texts, reading.readAt, now)) : t.ownFiles}</p>`}
 ${next === undefined ? html`<p>${t.nothing}</p>` : html`<p><a class="button" href="${linkTo(PAGES[next.id]!, { election: uuid })}">${t.next}: ${t.tasks[next.id]}</a></p>`}
+${mayLogIn(situation) ? html`<p>${texts.enrolment.ifLogIn} ${evidence}</p>` : undefined}
 ${parts}`,
   }
 }
@@ -107,7 +111,7 @@ export function awaitedHtml(
 ): Html | undefined {
   if (awaited === undefined) return undefined
   const t = texts.elections
-  const { names, needed, until } = awaited
+  const { names, needed, mandatory = 0, until } = awaited
   const time = until === 0 ? '' : dateText(texts, until)
   if (names.length === 0) {
     if (id === 'result') return undefined
@@ -126,7 +130,12 @@ export function awaitedHtml(
   }
   const text = messages[id] ?? t.resultText(name)
   const files = id === 'signatures' && situation.files.roll !== undefined ? filesHtml(texts, uuid) : undefined
-  return html`<p class="quiet">${t.awaits(namesText(texts, names), needed, names.length, time)}</p>
+  const sentence = (some: readonly string[], count: number): Html | undefined =>
+    some.length === 0
+      ? undefined
+      : html`<p class="quiet">${t.awaits(namesText(texts, some), count, some.length, time)}</p>`
+  const apart = needed < names.length ? mandatory : 0
+  return html`${sentence(names.slice(0, apart), apart)}${sentence(names.slice(apart), needed - apart)}
 <details><summary>${t.askThem}</summary>${readyText(texts, `text-${id}`, t.askThem, text)}${files}</details>`
 }
 

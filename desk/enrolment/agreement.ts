@@ -6,8 +6,9 @@ import { ENROLMENTS_BYTES_MAX } from '../../office/limits.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
+import { actions, button, choices, form, hidden } from '../frame/parts.ts'
 import { namesText } from '../names.ts'
-import { linkTo, type Page, type Visit } from '../page.ts'
+import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { acceptedRolls, enrolledIn } from '../tasks/enrolment.ts'
 import { type Counted, countedIn, evidencePath, matchingRolls, rollHashes } from './counted.ts'
 
@@ -87,4 +88,25 @@ ${isUsed ? undefined : html`<strong>${t.unused}</strong>`}
   const list = html`<h2>${t.filesTitle}</h2><p>${t.filesStory}</p><ul>${rows}</ul>`
   return html`${panel(t.leftOut, leftOut.map(nameOf))}${panel(t.otherSigned, differing)}
 ${rows.length === 0 ? undefined : list}`
+}
+
+/** Offers to remove the files of one registrar. */
+export function removalHtml(
+  { enrolment: t }: Visit['texts'],
+  { uuid, reading, situation }: ElectionVisit,
+  { files }: Counted,
+  mistakes: Mistakes,
+): Html {
+  // An earlier release did not list the files.
+  const options = reading
+    .value!.record.draft.registrars.map((key) => ({
+      value: toHex(key),
+      text: foreign(situation.nameOf(key)),
+    }))
+    .filter(({ value }) => files?.some(({ registrar }) => registrar === value) ?? true)
+  const question = { name: 'registrar', legend: t.removeWhose, hint: t.removeHint, value: '', options }
+  const fields = html`${hidden('election', uuid)}${choices(question, mistakes)}
+${actions(button(t.remove, 'remove', 'secondary'))}`
+  return html`<details${mistakes.registrar === undefined ? undefined : html` open`}>
+<summary>${t.remove}</summary>${form('enrolment', fields)}</details>`
 }

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import { readdir, rename, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { calendarTime } from '../../base/index.ts'
+import { calendarTime, reasonOf } from '../../base/index.ts'
 import { agreeingFiles } from '../../enrolment/agreement.ts'
 import { exportTime, isOlder } from '../../enrolment/completeness.ts'
 import { type EvidenceHead, fingerprintOf, readHead } from '../../enrolment/evidence.ts'
@@ -18,7 +18,8 @@ import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { versionOf } from '../folder/json-file.ts'
-import { COUNTED, type Counted, fileOf, folderOf, matchingRolls } from './counted.ts'
+import { codeOf } from '../problem.ts'
+import { COUNTED, type Counted, countedIn, evidencePath, fileOf, folderOf, matchingRolls } from './counted.ts'
 import { keepRegisters } from './registers.ts'
 import { standingOf } from './standing.ts'
 
@@ -99,10 +100,14 @@ export async function bringEvidence(
     await keepRegisters(folder, await fileOf(folder).read(), expected)
     const counted = await countAll(folder, files, expected, desk)
     const name = `${fingerprint}.evidence`
+    const named = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
+    // The count can be too large to keep. Then the file must not stay, because no page would list it.
+    const kept = await keepCount(folder, { ...counted, files: named }).catch((error: unknown) => {
+      throw withFiles(error, files, expected)
+    })
     await rename(path, join(directory, name))
     for (const one of dropped) if (basename(one.path) !== name) await rm(one.path)
-    const kept = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
-    await keepRegisters(folder, await keepCount(folder, { ...counted, files: kept }), expected)
+    await keepRegisters(folder, kept, expected)
   } finally {
     await rm(path, { force: true })
   }
@@ -115,18 +120,52 @@ export async function countAgain(folder: ElectionFolder, expected: Expected, des
   return counted
 }
 
+/**
+ * Deletes all files of one registrar, and counts as if they had never been brought. Otherwise a final file could stop
+ * the count for good. It does not read their entries.
+ */
+export async function removeEvidence(
+  folder: ElectionFolder,
+  registrar: string,
+  expected: Expected,
+  desk: Desk,
+): Promise<void> {
+  const before = await countedIn(folder)
+  if (before === undefined) return
+  const removed: string[] = []
+  for (const path of await storedPaths(folder)) {
+    const known = before.files?.find(({ name }) => name === basename(path))
+    if ((known ?? (await readHead(path)).key).registrar === registrar) removed.push(path)
+  }
+  if (removed.length === 0) return
+  await keepRegisters(folder, before, expected)
+  const left = await storedFiles(folder, expected, removed)
+  const counted = await keepCount(folder, await countAll(folder, left, expected, desk))
+  for (const path of removed) await rm(path)
+  // A count tells the desk that voters log in, which one registrar's file must not decide for good.
+  if (left.length === 0) await rm(fileOf(folder).path)
+  else await keepRegisters(folder, counted, expected)
+}
+
 /** Notes the clerk's word that no more files will come. */
 export async function confirmCount(folder: ElectionFolder): Promise<void> {
   await fileOf(folder).change((counted) => ({ ...counted, standing: 'agreed' }))
 }
 
-async function storedFiles(folder: ElectionFolder, { registrars }: Expected): Promise<readonly Stored[]> {
-  const directory = folderOf(folder)
+async function storedPaths(folder: ElectionFolder): Promise<readonly string[]> {
+  const names = await readdir(folderOf(folder))
+  return names.filter((name) => name.endsWith('.evidence')).map((name) => evidencePath(folder, name))
+}
+
+async function storedFiles(
+  folder: ElectionFolder,
+  { registrars }: Expected,
+  without: readonly string[] = [],
+): Promise<readonly Stored[]> {
   const counted = await fileOf(folder).read()
-  const names = (await readdir(directory)).filter((name) => name.endsWith('.evidence'))
+  const paths = (await storedPaths(folder)).filter((path) => !without.includes(path))
   const files = await Promise.all(
-    names.map(async (name) => {
-      const path = join(directory, name)
+    paths.map(async (path) => {
       const head = await readHead(path)
       const { registrar } = head.key
       const { mtimeMs } = await stat(path)
@@ -146,13 +185,17 @@ async function countAll(
   desk: Desk,
 ): Promise<Counted & Required<Pick<Counted, 'files'>>> {
   const { accepted, open, registrars } = expected
-  const chosen = await chooseFiles(stored)
+  const fail = (error: unknown): never => {
+    throw withFiles(error, stored, expected)
+  }
+  const chosen = await chooseFiles(stored).catch(fail)
   const sorted = stored.toSorted((a, b) =>
     a.registrar + a.fingerprint < b.registrar + b.fingerprint ? -1 : 1,
   )
   const leftOut = chosen.leftOut.map(({ registrar }) => registrar)
   const others = sorted.filter((one) => !chosen.counting.includes(one))
-  const counted = await count(folder, { counting: chosen.counting, others, leftOut }, expected, desk)
+  const choice = { counting: chosen.counting, others, leftOut }
+  const counted = await count(folder, choice, expected, desk).catch(fail)
   const files = sorted.map((one) => {
     const { path, registrar, fingerprint } = one
     return { name: basename(path), registrar, fingerprint, isUsed: chosen.counting.includes(one) }
@@ -167,6 +210,18 @@ async function countAll(
   const standing = isSettled ? 'agreed' : counted.standing!
   const list = versionOf(expected.voters)
   return { ...counted, standing, accepted: stateText(expected), list, files, brought, leftOut }
+}
+
+/** Names the files of a failed count. It blames none, because a file can fail only together with honest ones. */
+function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: Expected): unknown {
+  const code = codeOf(error)
+  if (code === 'interrupted' || code === 'file-unwritable') return error
+  const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} of ${registrarName(registrar)}`)
+  // A new file was verified before the count, so it is not the damaged one.
+  const isExplained =
+    error instanceof OfficeError && !['evidence-invalid', 'file-too-large'].includes(error.code)
+  const message = `${reasonOf(error)}. The files of this count: ${names.join(', ')}`
+  return new OfficeError(isExplained ? error.code : 'count-failed', message, error)
 }
 
 /**

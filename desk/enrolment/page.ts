@@ -28,9 +28,16 @@ import { namesText } from '../names.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { enrolledIn } from '../tasks/enrolment.ts'
 import { dateText, timeText } from '../times.ts'
-import { agreementOf, filesHtml, otherListHtml } from './agreement.ts'
+import { agreementOf, filesHtml, otherListHtml, removalHtml } from './agreement.ts'
 import { type Counted, countedIn, missingPath, rollHashes } from './counted.ts'
-import { bringEvidence, confirmCount, countAgain, type Expected, isStale } from './evidence.ts'
+import {
+  bringEvidence,
+  confirmCount,
+  countAgain,
+  type Expected,
+  isStale,
+  removeEvidence,
+} from './evidence.ts'
 import { gapsHtml } from './gaps.ts'
 import { type Overlap, overlapOfAll } from './other-groups.ts'
 import { signAll } from './signing.ts'
@@ -85,7 +92,8 @@ ${
 ${field({ name: 'evidence', label: t.file, hint: t.fileHint, type: 'file' }, mistakes)}
 ${actions(button(t.bring, 'bring', counted !== undefined && now > counted.closesAt ? 'secondary' : undefined))}`,
       )
-}`,
+}
+${counted && takesFiles(election) ? removalHtml(texts, election, counted, mistakes) : undefined}`,
   }
 }
 
@@ -210,6 +218,12 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const { voters } = journal
   if (voters === undefined || !takesFiles(election)) return { goTo: place }
   const expected = expectedOf(election, voters)
+  if (sent.text('does') === 'remove') {
+    const key = sent.text('registrar')
+    if (key === '') return screenOf(visit, election, { registrar: texts.enrolment.noRegistrar })
+    await work.begin(place, (person) => removeEvidence(folder, key, expected, quiet(person)))
+    return { goTo: place }
+  }
   const allowsTwice = sent.text('does') === 'twice'
   if (sent.text('does') !== 'sign' && !allowsTwice) {
     const file = await sent.file('evidence')

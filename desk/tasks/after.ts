@@ -1,10 +1,10 @@
 /** The tasks after the vote. */
 import { equalBytes } from '../../base/index.ts'
-import { missingForTickets, missingNames } from '../../client/index.ts'
-import { type ElectionRecord, missingDecryptions, votersOnPaper } from '../../ledger/index.ts'
+import { type ElectionWithCeremony, missingForTickets, missingNames } from '../../client/index.ts'
+import { allTrustees, type ElectionRecord, missingDecryptions, votersOnPaper } from '../../ledger/index.ts'
 import { paperStanding } from '../../office/records/paper-standing.ts'
 import { CONTEST_MS } from '../limits.ts'
-import { blocked, CLOSED, done, isRegistrar, type Rule, type Situation, todo } from './task.ts'
+import { blocked, CLOSED, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
 
 /** Whether this desk knows of voters on paper. */
 export function areTotalsDue(record: ElectionRecord, { files }: Situation): boolean {
@@ -35,15 +35,21 @@ const result: Rule = ({ election }) => {
   if (phase === 'tallied') return done('result')
   if (election === undefined || phase === undefined || !CLOSED.includes(phase))
     return blocked('result', 'not-closed')
-  const isSorting = phase === 'sorting'
-  const { mandatory, needed } = isSorting
-    ? missingForTickets(election)
-    : missingDecryptions(election.record, election.ceremony)
+  return { id: 'result', state: 'awaited', awaited: awaitedForResult(election) }
+}
+
+/** Returns the trustees that a closed election or exchange waits for. */
+export function awaitedForResult(election: ElectionWithCeremony): NonNullable<Task['awaited']> {
+  const { record, ceremony } = election
+  const isSorting = record.phase === 'sorting'
   // While trustees shuffle rankings, the election waits for one of them at a time.
-  const isShuffled = isSorting || (election.record.mixing?.turn ?? 0) === 0
-  const missing = isShuffled ? mandatory.length + needed : 1
-  const awaited = { names: missingNames(election), needed: missing, until: 0 }
-  return { id: 'result', state: 'awaited', awaited }
+  if (!isSorting && (record.mixing?.turn ?? 0) !== 0)
+    return { names: missingNames(election), needed: 1, until: 0 }
+  const { mandatory, members, needed } = isSorting
+    ? missingForTickets(election)
+    : missingDecryptions(record, ceremony)
+  const names = [...mandatory, ...members].map((place) => allTrustees(record.draft)[place]?.name ?? '')
+  return { names, needed: mandatory.length + needed, mandatory: mandatory.length, until: 0 }
 }
 
 const putAway: Rule = (situation) => {

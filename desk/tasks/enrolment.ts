@@ -1,13 +1,21 @@
 /** The tasks of an election whose voters log in. If there is an exchange, the list of voters follows from it, and registrars first sign the lists of the exchanges. */
 import { equalBytes, toHex } from '../../base/index.ts'
-import { type ElectionWithCeremony, missingNames } from '../../client/index.ts'
+import type { ElectionWithCeremony } from '../../client/index.ts'
 import { exchangeIn, isReserveOf } from '../../election/any/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
+import { awaitedForResult } from './after.ts'
 import { blocked, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
 
 /** Whether voters log in instead of getting voting codes. */
 export function logsIn({ files, exchanges = [] }: Situation): boolean {
   return files.logsIn === true || exchanges.length > 0
+}
+
+/** Whether this registrar's desk cannot know yet if voters log in. Only the draft, an exchange or evidence says so. */
+export function mayLogIn(situation: Situation): boolean {
+  const { election, files } = situation
+  const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
+  return isOpen && isRegistrar(situation) && !logsIn(situation) && !files.hasDraft && files.roll === undefined
 }
 
 /**
@@ -31,7 +39,9 @@ export function heldExchanges({
     })
     const group = reserve === undefined ? [first] : [first, reserve]
     if (group.some(hasKey) && !group.some(hasVoters)) return []
-    return first.record.phase === 'abandoned' ? [reserve ?? first] : [first]
+    // The only voter of a group can hand in a ticket for the reserve alone. Then the first one gets no roll.
+    const isLost = first.record.phase === 'abandoned' || (!hasVoters(first) && group.some(hasVoters))
+    return isLost ? [reserve ?? first] : [first]
   })
 }
 
@@ -109,9 +119,8 @@ const exchange: Rule = (situation) => {
   if (waiting === undefined) return done('exchange')
   const { phase, draft } = waiting.record
   const isOver = phase !== 'frozen' && phase !== 'open'
-  const names = isOver ? missingNames(waiting) : []
-  const until = isOver ? 0 : draft.closesAt
-  return { id: 'exchange', state: 'awaited', awaited: { names, needed: names.length, until } }
+  const awaited = isOver ? awaitedForResult(waiting) : { names: [], needed: 0, until: draft.closesAt }
+  return { id: 'exchange', state: 'awaited', awaited }
 }
 
 /** All registrars compute the same list from the exchange. */

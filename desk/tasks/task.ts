@@ -106,7 +106,13 @@ export interface Task {
   /** Whether an election also works without it. */
   readonly isOptional?: boolean
   /** The people that the election waits for, how many of them are enough, and until when. Empty if it only waits for a time. */
-  readonly awaited?: { readonly names: readonly string[]; readonly needed: number; readonly until: number }
+  readonly awaited?: {
+    readonly names: readonly string[]
+    readonly needed: number
+    /** How many of the first names no other person can replace. They count towards `needed`. */
+    readonly mandatory?: number
+    readonly until: number
+  }
 }
 
 /** Returns a task, or undefined if it does not concern this desk. */

@@ -49,6 +49,7 @@ export const ENROLMENT: Texts['enrolment'] = {
   reminder: (election, until) =>
     `Guten Tag,\n\num über „${election}“ abzustimmen, melden Sie sich bitte einmal auf unserer Abstimmungsseite an. Das dauert eine Minute. Die Frist endet: ${until}. Danach können Sie nicht mehr in das Wählerverzeichnis kommen.\n\nMit freundlichen Grüßen`,
   faults: 'Sehen Sie sich das an, bevor Sie unterschreiben',
+  ifLogIn: 'Wenn sich die Wähler für diese Abstimmung anmelden, beginnen Sie stattdessen hier:',
   bringTitle: 'Übernehmen, was ein Anmeldedienst hat',
   story:
     'Bitten Sie die Betreiber der Dienste aller Registerstellen um die Datei, die „psephos enrolment export“ schreibt. Übernehmen Sie eine Datei nach der anderen. Eine neuere Datei desselben Dienstes ersetzt die ältere.',
@@ -85,6 +86,12 @@ export const ENROLMENT: Texts['enrolment'] = {
     'Wenn sie abweichen, speichern Sie Ihre Dateien, senden Sie sie einander verschlüsselt und ' +
     'übernehmen Sie die erhaltenen.',
   saveFile: 'Diese Datei speichern',
+  remove: 'Dateien eines Anmeldedienstes entfernen',
+  removeWhose: 'Wessen Dateien möchten Sie entfernen?',
+  removeHint:
+    'Tun Sie das nur, wenn diese Dateien die Zählung verhindern. Speichern Sie sie vorher. ' +
+    'Sagen Sie es den anderen, die unterschreiben, denn alle brauchen dieselben Dateien.',
+  noRegistrar: 'Wählen Sie einen Anmeldedienst.',
   unused: 'nicht verwendet',
   otherSigned: (names) =>
     `Diese Registerstellen haben ein anderes Verzeichnis unterschrieben: ${names}. ` +

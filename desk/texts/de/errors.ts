@@ -33,6 +33,10 @@ export const ERRORS: Texts['errors'] = {
     'Diese Datei ist beschädigt oder gehört zu einer anderen Abstimmung. Bitten Sie diesen Anmeldedienst um eine neue.',
   'evidence-older':
     'Sie haben schon eine neuere Datei dieses Anmeldedienstes übernommen. Die neuere Datei gilt weiter.',
+  'count-failed':
+    'Die Dateien ließen sich nicht zusammen zählen. Die Einzelheiten nennen sie. ' +
+    'Klären Sie mit den anderen, welche Datei falsch ist. ' +
+    'Entfernen Sie diese und versuchen Sie es noch einmal.',
   'count-changed':
     'Die Liste der angemeldeten Personen oder die Hinweise dazu haben sich geändert. ' +
     'Es wurde nichts unterschrieben. Prüfen Sie diese Seite noch einmal.',

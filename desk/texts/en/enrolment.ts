@@ -51,6 +51,7 @@ export const ENROLMENT = {
   reminder: (election: string, until: string): string =>
     `Good day,\n\nto vote on "${election}", please log in once on our voting page by ${until}. It takes a minute. Afterwards you can no longer get onto the list of voters.\n\nKind regards`,
   faults: 'Look at this before you sign',
+  ifLogIn: 'If voters log in to this election, start here instead:',
   bringTitle: 'Bring what an enrolment desk has',
   story:
     'Ask whoever runs the desk of each registrar for the file that "psephos enrolment export" writes. Bring one file after the other. A newer file of the same desk replaces the older one.',
@@ -82,6 +83,11 @@ export const ENROLMENT = {
   filesStory: ('Before you sign, phone the other registrars and compare these fingerprints. ' +
     'If they differ, save your files, send them to each other encrypted, and bring those that you get.') as string,
   saveFile: 'Save this file',
+  remove: 'Remove a registrar’s files',
+  removeWhose: 'Whose files do you want to remove?',
+  removeHint: ('Do this only if these files stop the count. Save them first. ' +
+    'Tell the other registrars, because you all need the same files.') as string,
+  noRegistrar: 'Choose a registrar.',
   unused: 'not used',
   otherSigned: (names: string): string =>
     `These registrars have signed a different list: ${names}. ` +

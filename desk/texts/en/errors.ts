@@ -30,6 +30,9 @@ export const ERRORS: Readonly<Record<string, string>> & { readonly unknown: stri
     'This file is damaged, or it is for another election. Ask for a new one from that enrolment desk.',
   'evidence-older':
     'You have already brought a newer file of this enrolment desk. The newer file still counts.',
+  'count-failed':
+    'The files could not be counted together. The details name them. ' +
+    'Ask the other registrars which file is wrong, remove it, and try again.',
   'count-changed':
     'The list of people who have enrolled has changed, or the notes on it have. ' +
     'Nothing was signed. Check this page again.',

@@ -52,6 +52,7 @@ export const ENROLMENT: Texts['enrolment'] = {
   reminder: (election, until) =>
     `Buenos días:\n\nPara votar en «${election}», le rogamos que inicie sesión una vez en nuestra página de votación. Solo lleva un minuto. El plazo termina: ${until}. Después ya no es posible entrar en la lista de votantes.\n\nUn cordial saludo`,
   faults: 'Mire esto antes de firmar',
+  ifLogIn: 'Si los votantes inician sesión para esta votación, empiece aquí:',
   bringTitle: 'Incorporar lo que tiene un servicio de inscripción',
   story:
     'Pida a quienes gestionan el servicio de cada responsable el archivo que escribe «psephos enrolment export». Incorpore un archivo tras otro. Un archivo más reciente del mismo servicio sustituye al anterior.',
@@ -84,6 +85,12 @@ export const ENROLMENT: Texts['enrolment'] = {
     'Antes de firmar, llame a los demás responsables y compare estas huellas. ' +
     'Si difieren, guarde sus archivos, intercámbienlos cifrados e incorpore los que reciba.',
   saveFile: 'Guardar este archivo',
+  remove: 'Quitar los archivos de un servicio de inscripción',
+  removeWhose: '¿De quién son los archivos que quiere quitar?',
+  removeHint:
+    'Hágalo solo si estos archivos impiden el recuento. Guárdelos antes. ' +
+    'Avise a los demás firmantes, porque todos necesitan los mismos archivos.',
+  noRegistrar: 'Elija un servicio de inscripción.',
   unused: 'no se usa',
   otherSigned: (names) =>
     `Estos responsables han firmado otra lista: ${names}. ` +

@@ -32,6 +32,9 @@ export const ERRORS: Texts['errors'] = {
     'Este archivo está dañado o es de otra votación. Pida uno nuevo a ese servicio de inscripción.',
   'evidence-older':
     'Ya ha incorporado un archivo más reciente de este servicio de inscripción. Sigue valiendo el más reciente.',
+  'count-failed':
+    'No se han podido contar juntos los archivos. Los detalles indican cuáles son. ' +
+    'Pregunte a los demás firmantes qué archivo es incorrecto, quítelo y vuelva a intentarlo.',
   'count-changed':
     'La lista de personas inscritas o los avisos sobre ella han cambiado. ' +
     'No se ha firmado nada. Revise de nuevo esta página.',

@@ -50,6 +50,7 @@ export const ENROLMENT: Texts['enrolment'] = {
   reminder: (election, until) =>
     `Bonjour,\n\nPour voter sur « ${election} », merci de vous connecter une fois sur notre page de vote. Cela prend une minute. Fin de l’inscription : ${until}. Après cela, il n’est plus possible d’entrer sur la liste des électeurs.\n\nCordialement`,
   faults: 'À regarder avant de signer',
+  ifLogIn: 'Si les électeurs se connectent pour ce vote, commencez plutôt ici :',
   bringTitle: 'Apporter ce qu’a un service d’inscription',
   story:
     'Demandez aux personnes qui gèrent le service de chaque responsable le fichier que « psephos enrolment export » écrit. Apportez un fichier après l’autre. Un fichier plus récent du même service remplace l’ancien.',
@@ -84,6 +85,12 @@ export const ENROLMENT: Texts['enrolment'] = {
     'Si elles diffèrent, enregistrez vos fichiers, échangez-les sous forme chiffrée et ' +
     'apportez ceux que vous recevez.',
   saveFile: 'Enregistrer ce fichier',
+  remove: 'Retirer les fichiers d’un service d’inscription',
+  removeWhose: 'De quel service voulez-vous retirer les fichiers ?',
+  removeHint:
+    'Ne le faites que si ces fichiers empêchent le décompte. Enregistrez-les d’abord. ' +
+    'Prévenez les autres signataires, car il vous faut à tous les mêmes fichiers.',
+  noRegistrar: 'Choisissez un service d’inscription.',
   unused: 'non utilisé',
   otherSigned: (names) =>
     `Ces responsables ont signé une autre liste : ${names}. ` +

@@ -31,6 +31,9 @@ export const ERRORS: Texts['errors'] = {
     'Ce fichier est endommagé, ou il concerne un autre vote. Demandez-en un nouveau à ce service d’inscription.',
   'evidence-older':
     'Vous avez déjà apporté un fichier plus récent de ce service d’inscription. Le plus récent reste valable.',
+  'count-failed':
+    'Les fichiers n’ont pas pu être comptés ensemble. Les détails les nomment. ' +
+    'Demandez aux autres signataires quel fichier est incorrect, retirez-le et réessayez.',
   'count-changed':
     'La liste des personnes inscrites ou les remarques à son sujet ont changé. ' +
     'Rien n’a été signé. Vérifiez à nouveau cette page.',

@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { stateOf } from '../../../desk/afterwards/journal.ts'
 import { agreedTotals, type PaperTotals } from '../../../ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
@@ -76,6 +77,20 @@ describe('a registrar whose paper totals were overruled', () => {
 })
 
 describe('paper totals that only one registrar has stated', () => {
+  it('do not make desks ask for a new recount, unlike agreed ones', () => {
+    const chain = b.aChain()
+    b.anOpenElection(chain, { voters: 4 })
+    b.closeElection(chain, election)
+    const closed = b.recordOf(chain, election)
+    const stateWith = (...all: readonly PaperTotals[]): string => {
+      const totals = all.map((one, registrar) => ({ registrar, number: 1, totals: one }))
+      return stateOf({ ...closed, paper: { totals } } as unknown as typeof closed)
+    }
+    assert.equal(stateWith(YES), stateWith())
+    assert.equal(stateWith(NO, NO, YES), stateWith(NO, NO))
+    assert.equal(new Set([stateWith(), stateWith(YES, YES), stateWith(NO, NO)]).size, 3)
+  })
+
   for (const [struck, notice] of [
     [[], /not enough others have signed the same ones.*href="totals/],
     [[1], /The votes on paper are not in this result yet.*href="totals/],

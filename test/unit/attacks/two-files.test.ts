@@ -1,7 +1,7 @@
 /** One enrolment desk of three gives the two honest clerks different files. */
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
-import { readFile, writeFile } from 'node:fs/promises'
+import { appendFile, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { decodeJwt } from 'jose'
 import { toHex, unwrap, utf8 } from '../../../base/index.ts'
@@ -56,6 +56,7 @@ interface Clerk {
   open(page?: string): Promise<{ readonly text: string; readonly bytes: Uint8Array }>
   bring(...files: readonly Uint8Array[]): Promise<string>
   sign(): Promise<string>
+  remove(registrar: string): Promise<string>
   takeList(list: string): Promise<void>
   /** Other registrars sign the roll that follows from these files. The first one publishes it. */
   othersSign(files: readonly Uint8Array[], ...registrars: readonly string[]): Promise<void>
@@ -99,6 +100,10 @@ function withClerk(access: 'log-in' | 'hidden', use: (clerk: Clerk) => Promise<v
             text = (await browser.send('enrolment', { election, does: 'bring', evidence })).text
           return text
         },
+        remove: async (name) => {
+          const registrar = toHex(ledger.keyOf(name))
+          return (await browser.send('enrolment', { election, does: 'remove', registrar })).text
+        },
         sign: async () =>
           (await browser.send('enrolment', { election, does: 'sign', passphrase: PASSPHRASE })).text,
         othersSign: async (files, ...names) => {
@@ -139,6 +144,48 @@ describe('a new count at the moment of signing', () => {
       await takeList(LIST.replace('Ben;', 'Benno;'))
       assert.match(await sign(), /Benno.*Sign and publish/s)
       assert.doesNotMatch(await sign(), /Sign and publish/)
+    }))
+})
+
+describe('a final file that stops the count', () => {
+  it('is named, and can be removed and replaced', () =>
+    withClerk('log-in', async ({ honest, third, bring, remove, sign, accepted, othersSign, path }) => {
+      await bring(third([BEN]))
+      const [name] = (await readdir(join(path, 'enrolment'))).filter((one) => one.endsWith('.evidence'))
+      await bring(honest[0]!)
+      // An earlier release can have stored a file that this one cannot count.
+      await appendFile(join(path, 'enrolment', name!), 'x\n')
+      assert.match(
+        await bring(honest[1]!),
+        /could not be counted.*\w{40} of registrar 3.*Remove a registrar/s,
+      )
+      await remove('registrar 3')
+      assert.match(
+        await bring(honest[1]!),
+        /1 of 3 voters.*missing from: registrar 3.*brought all the files/s,
+      )
+      await bring(third([CY]))
+      await othersSign([...honest, third([CY])], 'registrar 2')
+      await sign()
+      assert.equal(accepted(), 2)
+    }))
+
+  it('leaves no count behind if it was the only one', () =>
+    withClerk('log-in', async ({ third, bring, remove, path }) => {
+      await bring(third([BEN]))
+      assert.match(await remove('registrar 1'), /1 of 3 voters/)
+      assert.doesNotMatch(await remove('registrar 3'), /of 3 voters/)
+      assert.deepEqual(await readdir(join(path, 'enrolment')), [])
+    }))
+})
+
+describe('a desk that did not draft the election', () => {
+  it('leads its registrar to the page for evidence', () =>
+    atADesk(async ({ browser, chain }) => {
+      const draft = ledger.aDraft({ registrars: [ledger.keyOf('registrar 1')], registrarThreshold: 1 })
+      ledger.extend(chain, [ledger.aPreparation(chain.networkId, draft, ledger.aRoll(1)).draft])
+      const { text } = await browser.open(`election?election=${draft.uuid}`)
+      assert.match(text, /If voters log in.*href="enrolment\?/)
     }))
 })
 

@@ -269,6 +269,15 @@ describe('the tasks of an election with an exchange', () => {
     assert.deepEqual(tasks(all), ['enrolment: done', 'exchange: awaited 0'])
   })
 
+  it('wait for the reserve of a group whose only voter has no other ticket', () => {
+    const drafts = [anExchangeDraft(0), anExchangeDraft(1, { isReserve: true })]
+    const chain = aChainWithExchanges(drafts)
+    const { chunks, signatures } = aPreparation(chain.networkId, drafts[1]!, aRoll(1))
+    extend(chain, [...chunks, ...signatures])
+    const lines = linesOf(chain, { exchangesWithVoters: [drafts[1]!.uuid] }, drafts)
+    assert.deepEqual(lines.slice(3, 5), ['enrolment: done', 'exchange: awaited 0'])
+  })
+
   it('do not pass over a group whose voters have no ticket for its abandoned reserve', () => {
     const drafts = [
       anExchangeDraft(0),

@@ -1,7 +1,9 @@
 /** What there is to do for an election, on the way from the draft to the result, with records of the ledger. */
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../base/index.ts'
+import { awaitedHtml } from '../../../desk/elections/tasks-page.ts'
 import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../desk/tasks/index.ts'
+import { TEXTS } from '../../../desk/texts/en.ts'
 import { electionCeremony } from '../../../ledger/index.ts'
 import {
   aChain,
@@ -95,6 +97,14 @@ describe('the tasks of an election', () => {
     assert.equal(lineOf(aSituation(chain, made), 'result'), 'result: done')
     assert.equal(lineOf(aSituation(chain, made), 'put-away'), 'put-away: todo')
     assert.equal(lineOf(aSituation(chain, { ...made, isPutAway: true }), 'put-away'), 'put-away: done')
+  })
+
+  it('name a mandatory trustee apart from those of which some are enough', () => {
+    const situation = aSituation(aChain())
+    const awaited = { names: ['Ada', 'Ben', 'Cy'], needed: 2, mandatory: 1, until: 0 }
+    const task: Task = { id: 'result', part: 'after', state: 'awaited', awaited }
+    const page = awaitedHtml({ texts: TEXTS } as never, { uuid: '', name: '', situation } as never, task)
+    assert.match(JSON.stringify(page), /Awaited: \W*Ada\W*\..*Awaited: 1 of: \W*Ben.*Cy/s)
   })
 
   it('let a second registrar compare and sign, instead of making other codes', () => {

@@ -26,6 +26,23 @@ export function unicodeJson(bytes: Uint8Array): unknown {
   }
 }
 
+/** More accents in a row than any valid text has. */
+const ACCENTS_MAX = 256
+/** The two Japanese letters become accents. The pattern has a limit, because each repetition takes stack. */
+const ACCENTS = /[\p{M}\uff9e\uff9f]{1,4096}/gu
+
+/** Normalises a text of any length. It shortens endless runs of accents, which take quadratic time to sort. */
+export function normalised(text: string, form: 'NFC' | 'NFKC' | 'NFKD'): string {
+  if (text.length <= ACCENTS_MAX) return text.normalize(form)
+  let end = -1
+  const short = text.replace(ACCENTS, (run: string, at: number) => {
+    const goesOn = at === end
+    end = at + run.length
+    return goesOn ? '' : [...run].slice(0, ACCENTS_MAX).join('')
+  })
+  return short.normalize(form)
+}
+
 /** Ends all lines in \n, also those of Windows and of old Macintoshes. */
 export function withPlainLineEnds(text: string): string {
   return text.includes('\r') ? text.replace(/\r\n?/g, '\n') : text

@@ -24,7 +24,7 @@ export function failureOf(error: unknown, isDaemon = false): Failure {
   const isKnown = error instanceof Error && KNOWN.has(error.name) && 'code' in error
   const code = isKnown ? String(error.code) : 'internal'
   const detail = (error instanceof Error ? error.message : String(error))
-    .replace(/\s*[\r\n]+\s*/g, ' ')
+    .replace(/\s+/g, (blanks) => (/[\r\n]/.test(blanks) ? ' ' : blanks))
     .trim()
   return {
     code,

@@ -2,7 +2,16 @@
  * Credentials (specification 4.8): 22 base58 characters that a voter keeps secret, the exponent derived from them for one election, and the
  * public credential on the roll. Also base58 itself, for identifiers.
  */
-import { assert, bigEndian, concat, ok, type Refusal, type Result, refuse } from '../base/index.ts'
+import {
+  assert,
+  bigEndian,
+  concat,
+  normalised,
+  ok,
+  type Refusal,
+  type Result,
+  refuse,
+} from '../base/index.ts'
 import { encodePoints, GENERATOR, modOrder, multiplySecrets, type Random, sha256 } from '../crypto/index.ts'
 
 export const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'
@@ -65,7 +74,7 @@ const LOOKS_LIKE: Readonly<Record<string, string>> = { 0: 'o, D or Q', I: '1 or 
  */
 export function parseCredential(text: string): Result<string, Refusal<'credential-mistyped'>> {
   // Credentials never contain a capital O, so it must be a small one.
-  const typed = [...text.normalize('NFKC').replace(IGNORED, '').replaceAll('O', 'o')]
+  const typed = [...normalised(text, 'NFKC').replace(IGNORED, '').replaceAll('O', 'o')]
   if (typed.length === 0) return mistyped('it is empty')
   const wrong = typed.findIndex((character) => !BASE58.includes(character))
   const character = typed[wrong]

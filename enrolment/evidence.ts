@@ -11,6 +11,7 @@ import { type DeskKey, deskKeyBytes, isSigned } from '../client/index.ts'
 import { sign } from '../crypto/index.ts'
 import { OfficeError } from '../office/error.ts'
 import { unreadable, writeNewFileOf } from '../office/files.ts'
+import { listOf, recordOf } from '../office/long-lists.ts'
 import type { Book, Kept } from './book.ts'
 import type { DeskSigner } from './desk.ts'
 import { readEntry } from './entry.ts'
@@ -44,19 +45,19 @@ const HEAD: z.ZodType<EvidenceHead> = z.object({
   terms: z.object({
     ...{ network: z.string().regex(/^[0-9a-f]{64}$/), election: z.string() },
     ...{ opensAt: z.number(), closesAt: z.number(), issuer: z.string() },
-    ...{ audiences: z.array(z.string()), acr: z.array(z.string()) },
-    ...{ person: z.record(z.string(), z.string()), exchanges: z.array(z.string()) },
+    ...{ audiences: listOf(z.string()), acr: listOf(z.string()) },
+    ...{ person: recordOf(z.string()), exchanges: listOf(z.string()) },
     assignsAddresses: z.boolean().exactOptional(),
   }),
   ...{ electionName: z.string(), registrar: z.string() },
-  registrars: z.array(z.string()).exactOptional(),
-  names: z.record(z.string(), z.string()).exactOptional(),
+  registrars: listOf(z.string()).exactOptional(),
+  names: recordOf(z.string()).exactOptional(),
   exportedAt: z.int().min(0).exactOptional(),
   key: z.object({
     ...{ publicKey: z.string(), registrar: z.string() },
     ...{ until: z.number(), signature: z.string() },
   }),
-  providerKeys: z.array(z.looseObject({ kty: z.string(), kid: z.string().exactOptional() })),
+  providerKeys: listOf(z.looseObject({ kty: z.string(), kid: z.string().exactOptional() })),
 })
 const TAIL = z.object({ entries: z.int(), signature: z.string() })
 

@@ -63,7 +63,11 @@ export function withFrameLimits(
     const isIncomplete = frame === undefined && decoder.buffer.byteLength >= HEADER_BYTES
     if (isIncomplete && decoder.buffer.getUint32(LENGTH_AT) > STREAM_WINDOW_BYTES)
       throw new NetworkError('too-large', 'a frame is larger than any window')
-    if (frame?.data !== undefined) frame.data = new Uint8ArrayList(...Array.from(frame.data, unpinned))
+    if (frame?.data !== undefined) {
+      const pieces = Array.from(frame.data, unpinned)
+      frame.data = new Uint8ArrayList()
+      frame.data.appendAll(pieces)
+    }
     return frame
   }
   const opened = inside.onRemoteStream.bind(inside)

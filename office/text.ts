@@ -46,12 +46,13 @@ export function pairs(rows: readonly (readonly [string, string])[]): string {
 /** Aligns rows in columns. A column is aligned to the right if no cell of it in `body` is a string. */
 function columns(rows: readonly (readonly Cell[])[], body: readonly (readonly Cell[])[]): readonly string[] {
   const widths = widthsOf(rows.map((row) => row.map(cellText)))
+  const isRight = widths.map((_, i) => body.every((row) => typeof row[i] !== 'string'))
   return rows.map((row) =>
     row
       .map((cell, i) => {
         const text = cellText(cell)
         const space = ' '.repeat((widths[i] ?? 0) - [...text].length)
-        return body.every((other) => typeof other[i] !== 'string') ? space + text : text + space
+        return isRight[i] ? space + text : text + space
       })
       .join('  ')
       .trimEnd(),

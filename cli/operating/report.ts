@@ -1,9 +1,10 @@
 /** The report of a node about itself: how commands request and read it. Nothing in it is certified. */
 import * as z from 'zod'
-import { concat, fromJson } from '../../base/index.ts'
+import { concatAll, fromJson } from '../../base/index.ts'
 import type { HeightReport } from '../../consensus/index.ts'
 import type { Transport } from '../../network/index.ts'
 import type { Diagnostics } from '../../node/diagnostics.ts'
+import { listOf, recordOf } from '../../office/long-lists.ts'
 
 export type Report = Diagnostics
 
@@ -26,11 +27,11 @@ const REPORT = z.looseObject({
   ...all<Report>(NUMBER, 'height', 'now', 'clients', 'proofsVerifiedTo'),
   ...all<Report>(FLAG, 'isTrustee', 'isCatchingUp'),
   role: z.enum(['validator', 'observer']),
-  addresses: z.array(TEXT),
+  addresses: listOf(TEXT),
   // The range of a JavaScript Date.
   blockTime: NUMBER.min(-8.64e15).max(8.64e15),
-  peers: z.array(z.looseObject({ id: TEXT, addresses: z.array(TEXT), height: NUMBER.optional() })),
-  validators: z.array(
+  peers: listOf(z.looseObject({ id: TEXT, addresses: listOf(TEXT), height: NUMBER.optional() })),
+  validators: listOf(
     z.looseObject({
       ...all<Validator>(TEXT, 'name', 'publicKey'),
       ...all<Validator>(NUMBER, 'index', 'silentMs'),
@@ -56,19 +57,19 @@ const REPORT = z.looseObject({
     .looseObject({
       ...all<HeightReport>(NUMBER, 'height', 'round', 'proposer'),
       phase: TEXT,
-      rounds: z.array(
+      rounds: listOf(
         z.looseObject({
           round: NUMBER,
           proposal: TEXT.optional(),
-          ...all<One<HeightReport['rounds']>>(z.array(NUMBER), 'prepares', 'commits', 'roundChanges'),
+          ...all<One<HeightReport['rounds']>>(listOf(NUMBER), 'prepares', 'commits', 'roundChanges'),
         }),
       ),
     })
     .optional(),
   lastHeight: z
-    .looseObject({ height: NUMBER, tookMs: NUMBER, rounds: NUMBER, late: z.array(TEXT) })
+    .looseObject({ height: NUMBER, tookMs: NUMBER, rounds: NUMBER, late: listOf(TEXT) })
     .optional(),
-  checks: z.array(
+  checks: listOf(
     z.looseObject({
       ...all<One<Report['checks']>>(TEXT, 'name', 'unit'),
       ok: FLAG,
@@ -78,13 +79,13 @@ const REPORT = z.looseObject({
       advice: TEXT.optional(),
     }),
   ),
-  situations: z.array(z.looseObject({ code: TEXT, isWaiting: FLAG, text: TEXT })),
+  situations: listOf(z.looseObject({ code: TEXT, isWaiting: FLAG, text: TEXT })),
   pool: z.looseObject(all<Report['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
-  elections: z.record(TEXT, NUMBER),
-  waitingElections: z.array(
+  elections: recordOf(NUMBER),
+  waitingElections: listOf(
     z.looseObject({
       ...all<One<Report['waitingElections']>>(TEXT, 'uuid', 'name', 'phase', 'waiting'),
-      missing: z.array(TEXT),
+      missing: listOf(TEXT),
     }),
   ),
   waiting: TEXT.optional(),
@@ -101,7 +102,7 @@ export async function askReport(transport: Transport, peer: string): Promise<Rep
     if (length > REPORT_BYTES_MAX) throw new Error('its report is too long')
     chunks.push(chunk)
   }
-  return readReport(concat(...chunks))
+  return readReport(concatAll(chunks))
 }
 
 export function readReport(bytes: Uint8Array): Report {

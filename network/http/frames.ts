@@ -1,7 +1,7 @@
 /**
  * The body of a response over HTTP. It has the frames of `answers.ts`, each after its length (4 bytes, big-endian), so a client sees whether an answer is complete.
  */
-import { concat } from '../../base/index.ts'
+import { concat, concatAll } from '../../base/index.ts'
 import { NetworkError } from '../types.ts'
 
 /** Bytes of the length before a frame. */
@@ -29,7 +29,7 @@ export async function* framesIn(
     parts.push(piece)
     held += piece.length
     while (held >= wanted) {
-      const all = parts.length === 1 ? parts[0]! : concat(...parts)
+      const all = parts.length === 1 ? parts[0]! : concatAll(parts)
       const found = all.slice(0, wanted)
       parts = [all.subarray(wanted)]
       held -= wanted

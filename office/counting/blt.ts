@@ -14,7 +14,7 @@ import { ballotsOf, type CountedRanking, numbered, type ReadRankings } from './r
 
 /** Whether a text begins like a BLT file, with a line of two numbers, and has a line with only a zero. */
 export function isBlt(text: string): boolean {
-  const [first = ''] = /^(?!\s*(?:#|$)).+$/m.exec(text) ?? []
+  const [first = ''] = /^(?![^\S\n]*(?:#|$)).+$/m.exec(text) ?? []
   return /^\s*\d+\s+\d+\s*(?:#|$)/.test(first) && /^[ \t]*0[ \t]*(?:#|$)/m.test(text)
 }
 

@@ -1,4 +1,5 @@
 /** The words that head the columns of people's lists, in the languages of the world's spreadsheets. */
+import { normalised } from '../../base/index.ts'
 
 /** What a column has. `first` and `last` are the halves of a name; `person` has names if no other column does. */
 export type ColumnKind = 'name' | 'person' | 'first' | 'last' | 'id' | 'email' | 'weight'
@@ -46,13 +47,13 @@ const KINDS: ReadonlyMap<string, ColumnKind> = new Map(
 
 /** Writes a heading without accents, blanks and signs, in small letters. */
 export function headingKey(heading: string): string {
-  return heading
-    .normalize('NFKD')
+  return normalised(heading, 'NFKD')
     .replace(/(?<=\p{Script=Latin})\p{M}+/gu, '')
     .normalize('NFC')
     .toLowerCase()
     .replaceAll('ß', 'ss')
-    .replace(/\(.*?\)|[^\p{L}\p{M}\p{N}№°/_]/gu, '')
+    .replace(/\([^)\n]*\)?/g, (aside) => (aside.endsWith(')') ? '' : aside))
+    .replace(/[^\p{L}\p{M}\p{N}№°/_]/gu, '')
 }
 
 /** Says what a column has by its heading; undefined if the word is unknown. */

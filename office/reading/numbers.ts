@@ -5,6 +5,9 @@ const DAY_MS = 86_400_000
 const DAY_ZERO_1900 = Date.UTC(1899, 11, 30)
 const DAY_ZERO_1904 = Date.UTC(1904, 0, 1)
 
+/** The longest format that Excel accepts. It is read again for each cell. */
+const FORMAT_LENGTH_MAX = 255
+
 /**
  * Writes a number as a cell shows it: dates and times by their format, leading zeros of numbers such as postal codes, and otherwise the number itself with at
  * most 15 digits, as programs store it.
@@ -13,7 +16,10 @@ export function numberText(value: string, format: string, is1904: boolean): stri
   const number = Number(value)
   if (!Number.isFinite(number)) return value
   // Colours, conditions and literal texts have letters that are no date.
-  const code = format.replace(/\[(?!h|m|s)[^\]]*\]|"[^"]*"|\\./gi, '').split(';')[0]!
+  const code = format
+    .slice(0, FORMAT_LENGTH_MAX)
+    .replace(/\[(?!h|m|s)[^[\]]*\]|"[^"]*"|\\./gi, '')
+    .split(';')[0]!
   const hasDate = /[yd]|[eg]{1,2}/i.test(code) && !/general/i.test(code)
   const hasTime = /h|s/i.test(code) && !/general/i.test(code)
   if (hasDate || hasTime) return timeText(number, hasDate, hasTime, is1904)

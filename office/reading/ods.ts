@@ -7,7 +7,7 @@ type Attributes = Readonly<Record<string, string>>
 /** Reads all sheets that have a cell. Throws if the document is malformed. */
 export function readOds(content: Uint8Array): readonly Sheet[] {
   const sheets: Sheet[] = []
-  let sheet = new SheetBuilder()
+  const sheet = new SheetBuilder()
   let name = ''
   let row = 0
   let rowAttributes: Attributes = {}
@@ -20,7 +20,6 @@ export function readOds(content: Uint8Array): readonly Sheet[] {
     open: (tag, attributes) => {
       if (tag === 'annotation' || tag === 'frame') aside++
       else if (tag === 'table') {
-        sheet = new SheetBuilder()
         name = attributes['table:name'] ?? ''
         row = 0
       } else if (tag === 'table-row') {
@@ -57,19 +56,20 @@ export function readOds(content: Uint8Array): readonly Sheet[] {
   }
 
   function endRow(): void {
-    const isEmpty = cells.every(({ text }) => text === '')
+    let width = 0
+    const filled = cells.flatMap(({ text, times }) => {
+      width += times
+      return text !== '' && times > 0 ? [{ text, times, column: width - times }] : []
+    })
     const times = Number(rowAttributes['table:number-rows-repeated'] ?? 1)
     const isHidden = (rowAttributes['table:visibility'] ?? 'visible') !== 'visible'
     // Sheets end with an empty row that repeats up to the last possible one.
-    for (let i = 0; !isEmpty && i < times; i++) {
-      let column = 0
-      for (const { text, times: width } of cells) {
-        for (let j = 0; text !== '' && j < width; j++) sheet.set(column + j, text)
-        column += width
-      }
+    for (let i = 0; filled.length > 0 && i < times; i++) {
+      for (const cell of filled) for (let j = 0; j < cell.times; j++) sheet.set(cell.column + j, cell.text)
       sheet.endRow(row + i + 1, isHidden)
     }
     row += times
+    cells = []
   }
 }
 

@@ -65,5 +65,5 @@ function plainValue({ value, source }: Scalar): unknown {
 /** Replaces typographic quotation marks around the names and texts of JSON, if it has no others there. */
 function withPlainQuotes(text: string): string {
   if (!/^\s*[[{]\s*[“”„‟«»]/.test(text)) return text
-  return text.replace(/(?<=[[{,:]\s*)[“”„‟«»]|[“”„‟«»](?=\s*[\]},:])/g, '"')
+  return text.replace(/[“”„‟«»](?<=[[{,:]\s*.)|[“”„‟«»](?=\s*[\]},:])/g, '"')
 }

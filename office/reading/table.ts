@@ -1,5 +1,5 @@
 /** Rows of cells, as every kind of file gives them. */
-import { CELLS_MAX, COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
+import { CELL_LENGTH_MAX, CELLS_MAX, COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
 
 export interface Row {
   /** The number of the row or line in the file, from 1, as programs show it. */
@@ -20,17 +20,29 @@ export interface Sheet {
 /** The error of a sheet beyond the limits. */
 export class TooManyCells extends Error {}
 
-/** Collects the cells of a sheet, leaves out empty ones, and stops at the limits. */
+/**
+ * The memory of all sheets together, in cells. A few bytes of a workbook can repeat a row, or a long text, any
+ * number of times.
+ */
+const ROOM = 4 * CELLS_MAX
+const ROW_CELLS = 8
+const CELL_CHARACTERS = 16
+
+/** Collects the cells of a workbook sheet by sheet, leaves out empty ones, and stops at the limits. */
 export class SheetBuilder {
-  readonly #rows: Row[] = []
+  #rows: Row[] = []
   #cells: string[] = []
   #count = 0
+  #room = ROOM
 
   /** Sets a cell of the current row. `column` counts from 0. */
   set(column: number, text: string): void {
     if (++this.#count > CELLS_MAX) throw new TooManyCells(`a sheet has more than ${CELLS_MAX} cells`)
     if (text === '') return
     if (column >= COLUMNS_MAX) throw new TooManyCells(`a sheet has more than ${COLUMNS_MAX} columns`)
+    if (text.length > CELL_LENGTH_MAX)
+      throw new TooManyCells(`a cell has more than ${CELL_LENGTH_MAX} characters`)
+    this.#take(Math.max(1, column + 1 - this.#cells.length) + text.length / CELL_CHARACTERS)
     while (this.#cells.length < column) this.#cells.push('')
     this.#cells[column] = text
   }
@@ -39,13 +51,24 @@ export class SheetBuilder {
   endRow(number: number, isHidden: boolean): void {
     if (this.#cells.length > 0) {
       if (this.#rows.length >= ROWS_MAX) throw new TooManyCells(`a sheet has more than ${ROWS_MAX} rows`)
+      this.#take(ROW_CELLS)
       this.#rows.push({ number, cells: this.#cells, ...(isHidden && { isHidden }) })
     }
     this.#cells = []
   }
 
-  /** Returns the rows that have a cell. */
+  /** Ends the current sheet, and returns its rows that have a cell. */
   end(): readonly Row[] {
-    return this.#rows
+    const rows = this.#rows
+    this.#rows = []
+    this.#cells = []
+    this.#count = 0
+    return rows
+  }
+
+  #take(cells: number): void {
+    this.#room -= cells
+    if (this.#room < 0)
+      throw new TooManyCells('the sheets have too many cells or too much text; save the list as "CSV UTF-8"')
   }
 }

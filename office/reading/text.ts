@@ -218,7 +218,9 @@ function doubt(best: Reading, rival: Reading): string {
 
 /** The share of words with foreign letters that fit the language of most of them; words of the page's other languages count half. */
 function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): number {
-  const words = text.match(/[\p{L}\p{M}'’]*[^\p{ASCII}\s][^\p{ASCII}\s]*[\p{L}\p{M}'’]*/gu) ?? []
+  // Plain words match, too. Otherwise the search would begin again at each of their letters.
+  const all = text.match(/[\p{L}\p{M}'’]*[^\p{ASCII}\s]+[\p{L}\p{M}'’]*|[A-Za-z']+/gu) ?? []
+  const words = all.filter((word) => /\P{ASCII}/u.test(word))
   if (words.length === 0) return 0
   let known = 0
   const counts = alphabets.map(() => 0)

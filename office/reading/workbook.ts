@@ -18,15 +18,18 @@ export function isZip(bytes: Uint8Array): boolean {
 
 /** Reads all visible sheets that have a cell. */
 export function readWorkbook(bytes: Uint8Array): Result<readonly Sheet[], WorkbookRefusal> {
+  let packed = 0
   let unpacked = 0
   const names: string[] = []
   let parts: Readonly<Record<string, Uint8Array>>
   try {
     parts = unzipSync(bytes, {
-      filter: ({ name, originalSize }) => {
+      filter: ({ name, size, originalSize }) => {
         names.push(name)
         if (!PARTS.test(name)) return false
-        unpacked += originalSize
+        packed += size
+        if (packed > bytes.length) throw new Error('parts overlap')
+        unpacked += Math.max(size, originalSize)
         return unpacked <= UNPACKED_BYTES_MAX
       },
     })

@@ -10,8 +10,10 @@ export function readXlsx(parts: Parts): readonly Sheet[] {
   const { sheets, is1904 } = readBook(parts)
   const strings = readStrings(parts['xl/sharedStrings.xml'])
   const formats = readFormats(parts['xl/styles.xml'])
+  const numberOf = (style: number, value: string): string => numberText(value, formats[style] ?? '', is1904)
+  const builder = new SheetBuilder()
   return sheets.flatMap(({ name, part }) => {
-    const rows = readSheet(part, strings, (style, value) => numberText(value, formats[style] ?? '', is1904))
+    const rows = readSheet(builder, part, strings, numberOf)
     return rows.length === 0 ? [] : [{ name, rows }]
   })
 }
@@ -30,6 +32,7 @@ function readBook(parts: Parts): {
       },
     })
   const sheets: { name: string; part: Uint8Array }[] = []
+  const seen = new Set<Uint8Array>()
   let is1904 = false
   readXml(parts['xl/workbook.xml']!, {
     open: (tag, attributes) => {
@@ -37,7 +40,9 @@ function readBook(parts: Parts): {
       if (tag !== 'sheet' || (attributes.state ?? 'visible') !== 'visible') return
       const id = Object.entries(attributes).find(([name]) => name.endsWith(':id'))?.[1]
       const part = parts[targets.get(id ?? '') ?? '']
-      if (part !== undefined) sheets.push({ name: attributes.name ?? '', part })
+      if (part === undefined || seen.has(part)) return
+      seen.add(part)
+      sheets.push({ name: attributes.name ?? '', part })
     },
   })
   return { sheets, is1904 }
@@ -63,7 +68,7 @@ function readStrings(part: Uint8Array | undefined): readonly string[] {
     text: inText.text,
     close: (name) => {
       inText.close(name)
-      if (name === 'si') strings.push(text)
+      if (name === 'si') strings.push(text.trim())
     },
   })
   return strings
@@ -120,11 +125,11 @@ function builtIn(id: number): string {
 }
 
 function readSheet(
+  sheet: SheetBuilder,
   part: Uint8Array,
   strings: readonly string[],
   numberOf: (style: number, value: string) => string,
 ): Sheet['rows'] {
-  const sheet = new SheetBuilder()
   let row = 0
   let isHidden = false
   let column = -1

@@ -53,7 +53,10 @@ export function readHolders(bytes: Uint8Array): Result<readonly Holder[], Creden
       credential,
       ...(id >= 0 && cells[id] !== undefined && { id: cells[id] }),
       ...(email >= 0 && cells[email] !== undefined && { email: cells[email] }),
-      columns: Object.fromEntries(heading.map((column, i) => [column, cells[i] ?? ''])),
+      // Made on demand, because a wide heading above many short rows would fill the memory.
+      get columns() {
+        return Object.fromEntries(heading.map((column, i) => [column, cells[i] ?? '']))
+      },
     })
   }
   // Callers refuse a row without a credential by its line.

@@ -80,7 +80,7 @@ function entriesInJson(text: string): readonly EnrolmentEntry[] {
   const pieces = isOnePerLine ? lines : objectsIn(text)
   return pieces
     .filter(({ text }) => text.trim() !== '')
-    .map(({ text, line }) => ({ place: `line ${line}`, enrolment: ofJson(jsonOf(text)) }))
+    .map(({ text, line }) => ({ place: `line ${line}`, enrolment: ofPiece(text) }))
 }
 
 /** Splits a text into flat objects and whatever else it has except brackets and commas. */
@@ -167,6 +167,11 @@ function jsonOf(text: string): unknown {
   } catch {
     return undefined
   }
+}
+
+/** Does not parse a text that is too short for a proof, because each failure is slow. */
+function ofPiece(text: string): Enrolment | undefined {
+  return text.length < 2 * PROOF_BYTES ? undefined : ofJson(jsonOf(text))
 }
 
 function ofJson(value: unknown): Enrolment | undefined {

@@ -1,4 +1,5 @@
 /** Compares and cleans the names of voters as people and programs write them. */
+import { normalised } from '../../base/index.ts'
 import { VOTER_NAME_LENGTH_MAX } from '../limits.ts'
 
 /** Marks of direction and of byte order: programs put them into cells, and nobody sees them. Joiners stay, because they belong to the spelling of names. */
@@ -6,7 +7,7 @@ const UNSEEN = /[\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff\
 
 /** Writes a name with single blanks, composed accents and without marks that nobody sees. */
 export function cleanName(name: string): string {
-  return name.normalize('NFC').replace(UNSEEN, '').replace(/\s+/gu, ' ').trim()
+  return normalised(name, 'NFC').replace(UNSEEN, '').replace(/\s+/gu, ' ').trim()
 }
 
 /**
@@ -20,8 +21,7 @@ export function isTurnedRound(name: string): boolean {
 
 /** Returns the same text for all spellings of a name: blanks, capitals, width, accents, joiners and apostrophes do not count. */
 export function nameKey(name: string): string {
-  return cleanName(name)
-    .normalize('NFKC')
+  return normalised(cleanName(name), 'NFKC')
     .replace(/[\s\u200c\u200d]+/gu, '')
     .replace(/[‘’ʼ`´]/g, "'")
     .replace(/[‐‑‒–—−]/g, '-')

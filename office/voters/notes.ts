@@ -11,11 +11,11 @@ const TOTALS: ReadonlySet<string> = new Set(
 
 /** Whether a cell is the label of a sum, perhaps with the sum: "Total", "Total: 204". */
 export function isTotal(text: string): boolean {
-  return TOTALS.has(headingKey(text.replace(/[\d\s.,:=']+$/u, '')))
+  return TOTALS.has(headingKey(text.replace(/(?<![\d\s.,:='])[\d\s.,:=']+$/u, '')))
 }
 
 const DATE =
-  /\d{1,4}[./-]\d{1,2}[./-]\d{1,4}|\b(?:19|20)\d\d\b|[12]\d{3}年|令和|\b(?:page|seite|pagina|página|стр|страница|sida|side|strona|strana|oldal|sayfa|sivu)\.? ?\d|\d+ ?(?:\/|of|von|de|sur|из) ?\d+$|ページ|第\d+页/iu
+  /\d{1,4}[./-]\d{1,2}[./-]\d{1,4}|\b(?:19|20)\d\d\b|[12]\d{3}年|令和|\b(?:page|seite|pagina|página|стр|страница|sida|side|strona|strana|oldal|sayfa|sivu)\.? ?\d|\d ?(?:\/|of|von|de|sur|из) ?\d+$|ページ|第\d+页/iu
 
 /** Whether a text has a date or a page number, as titles and footers have, and names have not. */
 export function isDated(text: string): boolean {

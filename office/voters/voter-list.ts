@@ -159,7 +159,9 @@ function isSum(row: Row, columns: Columns): boolean {
 function doubtOf(rows: readonly Row[], top: number, { email }: Columns): string | undefined {
   const titles = rows.slice(0, Math.max(top, 0))
   // A title can have one address, such as that of the office.
-  const addressed = titles.filter(({ cells }) => email !== undefined && /^\S+@\S+$/.test(cells[email] ?? ''))
+  const addressed = titles.filter(
+    ({ cells }) => email !== undefined && /^\S[^\s@]*@\S+$/.test(cells[email] ?? ''),
+  )
   const isNarrow = ({ cells }: Row): boolean => cells.length === 1
   const below = rows.slice(top + 1)
   const isOneColumn = 2 * below.filter(isNarrow).length >= below.length

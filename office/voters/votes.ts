@@ -1,5 +1,5 @@
 /** Reads the number of votes of a voter as people and spreadsheets write it. */
-import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { normalised, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
 
 /**
  * Writes a number such as 2E+00 or 1.001E+03 without an exponent, as spreadsheets do not always. Returns undefined if digits are missing, as in 1.2E+11, and other
@@ -14,8 +14,7 @@ export function withoutExponent(text: string): string | undefined {
 /** Returns the whole number, or says what is wrong with the text. */
 export function readVotes(text: string): Result<bigint, Refusal<'votes-unclear'>> {
   const wrong = (detail: string): Result<never, Refusal<'votes-unclear'>> => refuse('votes-unclear', detail)
-  const plain = text
-    .normalize('NFKC')
+  const plain = normalised(text, 'NFKC')
     .replace(/\p{Nd}/gu, asciiDigit)
     .replace(/[٬']/g, "'")
     .replace(/٫/g, '.')

@@ -129,7 +129,7 @@ const codes: Rule = (situation) => {
   if (!isRegistrar(situation)) return codesOfOthers(situation, election.record)
   if (hasOthersCodes(situation)) return undefined
   if (hasCodesElsewhere(situation)) return blocked('codes', 'other-desk')
-  const own = rollsOf(election.record).find(({ hash }) => hash === files.roll)
+  const own = rollsOf(election.record).find(({ hash, isComplete }) => isComplete && hash === files.roll)
   if (own?.signers.some((one) => equalBytes(one, registrar!))) return done('codes')
   if (election.record.roll !== undefined) return own ? done('codes') : blocked('codes', 'other-roll')
   return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', situation)

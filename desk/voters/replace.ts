@@ -2,7 +2,7 @@
 import { toHex } from '../../base/index.ts'
 import type { Desk } from '../../office/desk.ts'
 import { withOffice } from '../../office/offices.ts'
-import { publishRoll, readRoll, signRollFile } from '../../office/voters/roll.ts'
+import { despiteCopies, publishRoll, readRoll, signRollFile } from '../../office/voters/roll.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import type { StoredList } from '../folder/election.ts'
 import { keyPath } from '../keys/offices.ts'
@@ -25,10 +25,12 @@ export async function replaceRoll(
     const roll = await readRoll(await writeCodes(visit, folder, voters, next, person))
     await keepCodes(folder, next, toHex(roll.hash), voters)
     await withOffice('registrar', options, person, (connection, registrar) =>
-      publishRoll(connection, uuid, roll, registrar, options.timeout, person.progress),
+      despiteCopies(connection, uuid, registrar, async () => {
+        await publishRoll(connection, uuid, roll, registrar, options.timeout, person.progress)
+        await useCodes(folder, toHex(roll.hash))
+        await signRollFile(uuid, (await folder.roll())!, options, person)
+      }),
     )
-    await useCodes(folder, toHex(roll.hash))
-    await signRollFile(uuid, (await folder.roll())!, options, person)
   } finally {
     town!.forget(uuid)
   }

@@ -68,6 +68,9 @@ export interface SigningOptions extends OfficeOptions, ListOptions {
 /** Chunks that are sent before the next wait. The peers' pools have room for them. */
 const CHUNKS_AT_ONCE = 16
 
+/** The errors of a registrar whose roll has gone from the chain. */
+const LOST: readonly string[] = ['roll-unknown', 'roll-incomplete', 'not-final-in-time']
+
 /** Reads the entries of a roll file; an error names the entry. */
 export async function readRoll(file: string): Promise<RollFile> {
   const json = (await readText(file, ROLL_BYTES_MAX)).trimEnd()
@@ -116,13 +119,11 @@ export async function publishRollFile(
     // An exchange has no votes that its result could reveal.
     const isExchange = exchangeIn(record.draft.questions) !== undefined
     const weights = warnOfWeights(roll.entries, isExchange ? { warn: () => {} } : desk)
-    await publishRoll(connection, uuid, roll, registrar, options.timeout, desk.progress)
-    return {
-      ...signedRoll(roll, await signRoll(connection, uuid, roll, registrar, options.timeout)),
-      weights,
-      compared,
-      isExchanged,
-    }
+    const signed = await despiteCopies(connection, uuid, registrar, async () => {
+      await publishRoll(connection, uuid, roll, registrar, options.timeout, desk.progress)
+      return signRoll(connection, uuid, roll, registrar, options.timeout)
+    })
+    return { ...signedRoll(roll, signed), weights, compared, isExchanged }
   })
 }
 
@@ -197,6 +198,33 @@ function signedRoll(roll: RollFile, record: ElectionRecord): Omit<SignedRoll, 'c
   const { accepted = false, signers = [] } = standingOf(record, roll) ?? {}
   const { registrarThreshold } = record.draft
   return { roll, accepted, signatures: signers.length, registrarThreshold }
+}
+
+/**
+ * Repeats `work` if it fails while another registrar replaces its roll. That one can publish a copy first,
+ * and drop it before it is signed. The ledger limits the replacements, and so the repetitions.
+ */
+export async function despiteCopies<T>(
+  { client }: Pick<Connection, 'client'>,
+  uuid: string,
+  { publicKey }: Pen,
+  work: () => Promise<T>,
+): Promise<T> {
+  const begunByOthers = async (): Promise<number> => {
+    const { draft, roll, safeguards } = orFail(await client.election(uuid)).record
+    if (roll !== undefined || safeguards === undefined) return 0
+    const steps = safeguards.rollSteps.filter((_, i) => !equalBytes(draft.registrars[i]!, publicKey))
+    return steps.reduce((sum, step) => sum + step, 0)
+  }
+  for (let before = await begunByOthers(); ; ) {
+    try {
+      return await work()
+    } catch (error) {
+      const now = error instanceof OfficeError && LOST.includes(error.code) ? await begunByOthers() : 0
+      if (now <= before) throw error
+      before = now
+    }
+  }
 }
 
 /** Sends all chunks in batches, until the roll is complete on the chain. */

@@ -97,6 +97,32 @@ describe("a registrar that publishes a copy of another one's roll", () => {
     )
   })
 
+  it('cannot make its author begin again by dropping the copy before it is signed', async () => {
+    let [drops, most] = [0, 2]
+    let copy: Uint8Array | undefined
+    const sent = (batch: readonly Transaction[], chain: TestChain): void => {
+      if (batch[0]?.kind === 'rollChunk' && drops < most) copy ??= cheatCopies(chain, batch)
+      else if (copy !== undefined) {
+        cheatSends(chain, splitRoll(uuid, keyOf(CHEAT), aRoll(5 + drops++), false)[0]!)
+        copy = undefined
+      }
+    }
+    await atADesk(
+      async (desk) => {
+        const { chain, browser } = desk
+        const signedRoll = () => recordOf(chain, uuid).rolls.find(({ signers }) => signers.length > 0)
+        await correctTheRoll(chain, browser, () => {
+          assert.deepEqual([drops, signedRoll()?.signers], [2, [keyOf('registrar 1')]])
+          most = 3
+        })
+        assert.equal(drops, 3)
+        cheatSigns(chain, signedRoll()!.hash)
+        await assertHasCodes(desk, 4)
+      },
+      { protocolVersion: 4, sent },
+    )
+  })
+
   it('leaves the desk with the old codes if it signs the copy during the correction', async () => {
     let copy: Uint8Array | undefined
     const sent = (batch: readonly Transaction[], chain: TestChain): void => {

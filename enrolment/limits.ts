@@ -90,6 +90,8 @@ export const FILE_KEYS_MAX = 10_000
 export const LONE_FILE_TRIES_MAX = 16
 /** Maximum number of notes of one kind about a desk's file. A cheating desk could cause one with each line. */
 export const DESK_NOTES_MAX = 10
+/** Maximum number of shared keys with a note of their own. A cheating desk could cause one for each voter. */
+export const KEY_NOTES_MAX = 100
 /** Maximum length of a text from a desk's file in a report. */
 export const QUOTE_LENGTH_MAX = 200
 /** Ballots of an exchange that are handed in together. */

@@ -162,7 +162,8 @@ export async function mergeChoices(
   const held = heldIn(valid, [...files.keys()])
   const { standing, common, faults: conflicts } = standingEntries(held, files.length)
   const { kept, dropped } = capGroups(standing, terms)
-  faults.push(...conflicts, ...withoutRoom(dropped))
+  for (const conflict of conflicts) faults.push(conflict)
+  faults.push(...withoutRoom(dropped))
   for (const [file, { registrar }] of heads.entries()) faults.push(...missingIn(file, registrar, kept))
   const merged = {
     terms,

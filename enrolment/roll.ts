@@ -17,6 +17,7 @@ import { completenessWarnings } from './completeness.ts'
 import { readLetters } from './letters.ts'
 import { writeLoneBallots } from './lone-ballots.ts'
 import { type Enrollee, type Merged, type MergedChoices, type MergeFault, mergeChoices } from './merge.ts'
+import { withFewKeyNotes } from './notes.ts'
 import type { Listed, People } from './people.ts'
 import type { Found } from './standing.ts'
 import { exchangesOf } from './terms.ts'
@@ -97,7 +98,8 @@ export async function makeRolls(
   const merged = withAcceptedRolls(choices, options.accepted ?? new Map(), (roll) =>
     toHex(payloadHash(publicCredentialsJson(entriesOf(roll), isWeighted))),
   )
-  const { terms, people, faults, enrolled, desks, electionName } = merged
+  const { terms, people, enrolled, desks, electionName } = merged
+  const faults = withFewKeyNotes(merged.faults)
   warnOfFiles(merged, desk)
   if ([...merged.rolls.values()].every((roll) => roll.length === 0))
     throw new OfficeError(

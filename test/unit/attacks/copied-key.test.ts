@@ -1,5 +1,6 @@
 /** A desk makes a voter's first entry count, and gives the latest key to a helper. */
 import { strict as assert } from 'node:assert'
+import { withFewKeyNotes } from '../../../enrolment/notes.ts'
 import { type Found, standingEntries } from '../../../enrolment/standing.ts'
 
 const NAMES = ['Ada', 'Max', 'Eve']
@@ -49,6 +50,18 @@ describe('a key that an older log-in of another person lists', () => {
       ['Max', 'Ada'],
       ['Eve', 'Ada'],
     ])
+  })
+
+  it('has at most 101 notes, which name every pair, however many keys a desk has copied', () => {
+    const notes = Array.from({ length: 200_000 }, (_, i) => ({
+      code: 'key-shared' as const,
+      detail: 'shared',
+      people: [`Max ${i}`, 'Ada'],
+    }))
+    const few = withFewKeyNotes(notes)
+    assert.deepEqual(few.slice(0, -1), notes.slice(0, 100))
+    assert.equal(few.at(-1)!.people.length, 199_900)
+    assert.equal(few.at(-1)!.people[0], 'Max 100 / Ada')
   })
 
   it('stays with that person if the older entry counts', () => {

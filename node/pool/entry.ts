@@ -59,7 +59,7 @@ export function mayShareMessage(entries: readonly PoolEntry[]): boolean {
   let used = 0
   for (const { transaction, bytes, accelerator } of entries) {
     if (transaction.kind !== 'ballot' || transaction.ballot.uuid !== first.ballot.uuid) return false
-    used += bytes.length + (accelerator?.length ?? 0)
+    used += bytes.length + (fitting(transaction, accelerator)?.length ?? 0)
   }
   const areDifferent = new Set(entries.map(({ slot }) => slot)).size === entries.length
   return areDifferent && entries.every(({ bytes }) => bytes.buffer.byteLength <= 2 * used)

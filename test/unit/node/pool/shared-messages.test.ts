@@ -1,5 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { concatAll } from '../../../../base/index.ts'
+import { identified } from '../../../../ledger/index.ts'
+import { mayShareMessage } from '../../../../node/pool/entry.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node-chain.ts'
 
 /** Offers ballots as views of one message. Returns for each whether the pool keeps that message for it. */
@@ -22,6 +24,16 @@ describe('the pool keeps the message of its ballots', () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 2)
     assert.deepEqual(await keepsMessage(on, [ballotOn(on, uuid, 0), ballotOn(on, uuid, 1)]), [true, true])
+  })
+
+  it('not if padding in the place of an accelerator fills it', async () => {
+    const on = await aNodeChain()
+    const { uuid } = await openElectionOn(on, 1)
+    const ballot = ballotOn(on, uuid, 0)
+    const message = concatAll([ballot.bytes, new Uint8Array(100_000)])
+    const [bytes, accelerator] = [message.subarray(0, ballot.bytes.length), message.subarray(-100_000)]
+    const entry = { ...identified(ballot.transaction), bytes, accelerator, isOurs: false, slot: 0 }
+    assert.equal(mayShareMessage([entry]), false)
   })
 
   it('not if one is a repeat, which may wait much longer than the others', async () => {

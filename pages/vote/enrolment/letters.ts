@@ -21,20 +21,27 @@ async function readLetters({ visit, election, exchange }: State): Promise<Letter
 
 type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>
 
-/** Returns how letters stand after what the network says of an election's exchanges. `named` is the one in the link of a letter. Undefined if there are none. */
+/**
+ * Returns how letters stand, or undefined if the election has no exchange. They count as open or early if they
+ * are so for any group. Anybody can make a link, so the exchange `named` in it is only tried first.
+ */
 export function lettersIn(exchanges: readonly Exchange[], named?: string): Letters | undefined {
+  if (exchanges.length === 0) return undefined
   const all = [...exchanges].sort((a, b) => a.opensAt - b.opensAt)
-  const own = all.find(({ uuid }) => uuid === named)
-  const first = own ?? all[0]
-  if (first === undefined) return undefined
-  // Those in reserve open later, and take the same letters.
-  const possible = own === undefined ? all : [own, ...all.filter(({ opensAt }) => opensAt > own.opensAt)]
-  const current = possible.find(({ phase }) => phase !== 'abandoned')
+  const firsts = all.filter(({ opensAt }) => opensAt === all[0]!.opensAt)
+  // Those in reserve open later, and take the letters of an abandoned one.
+  const possible = firsts.some(({ phase }) => phase === 'abandoned') ? all : firsts
+  const held = possible.filter(({ phase }) => phase !== 'abandoned')
+  const current =
+    held.find((one) => kindOf(one) === 'open') ?? held.find((one) => kindOf(one) === 'early') ?? held[0]
   if (current === undefined) return { kind: 'void' }
-  const { phase, opensAt, closesAt } = current
-  const kind = phase === 'open' ? 'open' : phase === 'draft' || phase === 'frozen' ? 'early' : 'over'
-  const sameTime = all.filter((one) => one.opensAt === first.opensAt)
-  return { kind, opensAt, closesAt, exchanges: (own ? [own] : sameTime).map(({ uuid }) => uuid) }
+  const uuids = firsts.map(({ uuid }) => uuid).sort((a, b) => Number(b === named) - Number(a === named))
+  return { kind: kindOf(current), opensAt: current.opensAt, closesAt: current.closesAt, exchanges: uuids }
+}
+
+function kindOf({ phase }: Exchange): 'early' | 'open' | 'over' {
+  if (phase === 'open') return 'open'
+  return phase === 'draft' || phase === 'frozen' ? 'early' : 'over'
 }
 
 /** Finds the exchange to which the code of a letter belongs, and makes a key. Nothing is handed in yet. */

@@ -32,9 +32,10 @@ export function startOf(state: State): readonly Child[] | undefined {
   switch (election.phase) {
     case 'draft':
       if (isEnrolled(key)) return enrolled(state, key)
-      return state.letters !== undefined && (exchange !== undefined || desks.kind === 'none')
-        ? lettersOf(state)
-        : enrolling(state)
+      if (state.letters === undefined || (exchange === undefined && desks.kind !== 'none'))
+        return enrolling(state)
+      // Anybody can make the link of a letter, so it must not hide the log-in.
+      return [...lettersOf(state), ...(mayLogIn(desks) ? (ofDesks(state) ?? []) : [])]
     case 'frozen':
       return isEnrolled(key) ? onRoll(state, key) : withoutKey(state)
     case 'open':
@@ -43,6 +44,10 @@ export function startOf(state: State): readonly Child[] | undefined {
     default:
       return undefined
   }
+}
+
+function mayLogIn(desks: Desks): boolean {
+  return desks.kind === 'there' && Date.now() < desks.notice.closesAt
 }
 
 /** The page cannot know whose earlier key it is, so it asks. */

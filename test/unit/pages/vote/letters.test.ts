@@ -39,7 +39,16 @@ describe('letters of an exchange on the page', () => {
     assert.deepEqual(lettersIn([first, anExchange('reserve', 'abandoned', 5)]), { kind: 'void' })
   })
 
-  it('belong to the exchange that the letter names, or to any of those for voters with another number of votes', () => {
+  it('are not over for the voters of an abandoned exchange when another group has a result', () => {
+    const all = [
+      anExchange('one', 'tallied'),
+      anExchange('two', 'abandoned'),
+      anExchange('reserve', 'open', 5),
+    ]
+    assert.equal(lettersIn(all, 'one')?.kind, 'open')
+  })
+
+  it('are tried in all first exchanges, and a link cannot make the page name a later date', () => {
     const all = [anExchange('one vote', 'abandoned'), anExchange('five votes', 'open')]
     const exchangesOf = (named?: string): readonly string[] => {
       const letters = lettersIn([...all, anExchange('reserve', 'frozen', 5)], named)
@@ -47,8 +56,9 @@ describe('letters of an exchange on the page', () => {
       return [letters.kind, ...letters.exchanges]
     }
     assert.deepEqual(exchangesOf(), ['open', 'one vote', 'five votes'])
-    assert.deepEqual(exchangesOf('one vote'), ['early', 'one vote'])
-    assert.deepEqual(exchangesOf('five votes'), ['open', 'five votes'])
+    assert.deepEqual(exchangesOf('one vote'), ['open', 'one vote', 'five votes'])
+    assert.deepEqual(exchangesOf('five votes'), ['open', 'five votes', 'one vote'])
+    assert.deepEqual(exchangesOf('reserve'), ['open', 'one vote', 'five votes'])
   })
 
   it('have their key stored before it is handed in, and an earlier one counts if the newest has not arrived', async () => {

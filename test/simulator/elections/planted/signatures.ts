@@ -61,7 +61,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     name: 'one-desk-takes-a-vote',
     rule: 'an entry replaces or cancels another only if most desks hold it',
     edits: [
-      { file: 'enrolment/standing.ts', find: 'isCommon: reached !== undefined', replace: 'isCommon: true' },
+      { file: 'enrolment/standing.ts', find: 'isCommon = reached !== undefined', replace: 'isCommon = true' },
     ],
     convictedBy: ['result', 'inclusion'],
     profile: 'stolen-log-in',
@@ -73,8 +73,8 @@ export const SIGNATURES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'enrolment/standing.ts',
-        find: 'Number(b.isProven) - Number(a.isProven) || byDesks(a, b) || byToken(a, b)',
-        replace: '0',
+        find: 'return tied === undefined ? [best.person] : [best.person, tied.person]',
+        replace: 'return claims.map(({ person }) => person)',
       },
     ],
     convictedBy: ['inclusion'],

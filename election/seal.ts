@@ -16,26 +16,35 @@ export interface SealedLine {
   readonly owner: string
 }
 
+/** A register, and the roll that it was made for. */
+export interface SealedRegister {
+  readonly uuid: string
+  readonly isWeighted: boolean
+  readonly lines: readonly SealedLine[]
+}
+
 const WEIGHT_DIGITS = 32
 const POINTS_AT_ONCE = 8192
 
 /** Seals a register. `secretAt` returns the secret of the credential in a line. */
 export function createSeal(
-  lines: readonly SealedLine[],
+  register: SealedRegister,
   secretAt: (index: number) => bigint,
   random: Random,
 ): Uint8Array {
-  const digest = digestOf(lines)
+  const digest = digestOf(register)
   let sum = 0n
-  for (const [i, { credential }] of lines.entries()) sum += weightOf(digest, credential) * secretAt(i)
+  for (const [i, { credential }] of register.lines.entries())
+    sum += weightOf(digest, credential) * secretAt(i)
   return encodeProof(proveKnowledge(modOrder(sum), sealText(digest), random))
 }
 
 /** Verifies the seal of a register, whose lines may be in any order. Accepts any bytes as the seal. */
-export function verifySeal(lines: readonly SealedLine[], seal: Uint8Array): boolean {
+export function verifySeal(register: SealedRegister, seal: Uint8Array): boolean {
   const proof = decodeProof(seal)
   if (proof === undefined) return false
-  const digest = digestOf(lines)
+  const { lines } = register
+  const digest = digestOf(register)
   let key = IDENTITY
   for (let from = 0; from < lines.length; from += POINTS_AT_ONCE) {
     const credentials = lines.slice(from, from + POINTS_AT_ONCE).map(({ credential }) => credential)
@@ -47,9 +56,9 @@ export function verifySeal(lines: readonly SealedLine[], seal: Uint8Array): bool
   return verifyKnowledge(key, proof, sealText(digest))
 }
 
-function digestOf(lines: readonly SealedLine[]): string {
+function digestOf({ uuid, isWeighted, lines }: SealedRegister): string {
   const hashes = lines.map(({ credential, owner }) => sha256Hex(`seal-line|${toHex(credential)}|${owner}`))
-  return sha256Hex(`seal-lines|${hashes.sort().join('')}`)
+  return sha256Hex(`seal-lines|${uuid}|${Number(isWeighted)}|${hashes.sort().join('')}`)
 }
 
 function weightOf(digest: string, credential: Uint8Array): bigint {

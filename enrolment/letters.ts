@@ -46,7 +46,7 @@ export async function readLetters(
   const enrolled = new Set([...rolls.values()].flatMap((all) => all.map(({ person }) => person.place)))
   const holdersIn = async (election: string, register: string): Promise<readonly Enrollee[]> => {
     const read = await readRegisterFile(election, register)
-    if (!read.isProven()) desk?.warn(unprovenText(register))
+    if (read.proven() === undefined) desk?.warn(unprovenText(register))
     return read.people.map((holder) => {
       const person = find(holder)
       if (person !== undefined) return { person, credential: holder.credentialOf() }

@@ -231,7 +231,10 @@ export async function writeIssued(
     ],
   )
   const writeRegister = (name: string, keys: Uint8Array, uuid?: string): Promise<string> => {
-    const seal = uuid === undefined ? [] : [sealOf(uuid, { voters, headings }, { credentials, points: keys })]
+    const seal =
+      uuid === undefined
+        ? []
+        : [sealOf(uuid, { voters, headings, isWeighted }, { credentials, points: keys })]
     return write(
       name,
       ['name', 'credential', ...personalHeadings, ...seal.map(() => SEAL_COLUMN)],
@@ -270,14 +273,14 @@ async function writeSingleFiles(
 /** Seals a register as others will read it: they know a number or an address only by its heading. */
 function sealOf(
   uuid: string,
-  { voters, headings }: Pick<VoterTable, 'voters' | 'headings'>,
+  { voters, headings, isWeighted }: Pick<VoterTable, 'voters' | 'headings' | 'isWeighted'>,
   { credentials, points }: NewCredentials,
 ): string {
   const [hasId, hasEmail] = (['id', 'email'] as const).map((kind) => kindOf(headings[kind] ?? '') === kind)
   const lines = voters.map(({ name, id = '', email = '' }, i) =>
     sealedLine({ name, id: hasId ? id : '', email: hasEmail ? email : '' }, pointAt(points, i)),
   )
-  return sealCell(uuid, lines, credentials)
+  return sealCell({ uuid, isWeighted, lines }, credentials)
 }
 
 /** Maps one element at a time, so that the results need no memory together. */

@@ -11,7 +11,7 @@ import { readTextBytes } from '../reading/text.ts'
 import { readHolders } from './credentials-file.ts'
 import type { Person } from './directory.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
-import { isSealOf, SEAL_COLUMN, sealedLine } from './seal.ts'
+import { openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
 
 /** A voter in a register. */
 export interface Registered extends Person {
@@ -24,8 +24,11 @@ export interface Registered extends Person {
 /** A register that was read. */
 export interface RegisterFile {
   readonly people: readonly Registered[]
-  /** Whether the holders of the private credentials vouch for every line, by a seal or by their entries. */
-  isProven(): boolean
+  /**
+   * Checks that the holders of the private credentials vouch for every line, by a seal or by their entries.
+   * Returns what they say about the roll, or undefined if nothing shows who wrote the file.
+   */
+  proven(): Partial<SealedFor> | undefined
 }
 
 /** Bytes of a public credential. */
@@ -52,7 +55,7 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
       if (enrolment === undefined) throw invalid(`${place}: this is not a complete entry`)
       return { name: enrolment.name, credentialOf: () => enrolment.credential }
     })
-    return { people, isProven: () => uuid !== '' && all.every(isEntry) }
+    return { people, proven: () => (uuid !== '' && all.every(isEntry) ? { uuid } : undefined) }
   }
   const holders = readHolders(bytes)
   if (!holders.ok) throw invalid(holders.error.detail)
@@ -67,5 +70,5 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   })
   const seal = holders.value.find(({ columns }) => columns[SEAL_COLUMN])?.columns[SEAL_COLUMN]
   const lines = (): readonly SealedLine[] => people.map((one) => sealedLine(one, one.credentialOf()))
-  return { people, isProven: () => seal !== undefined && isSealOf(lines(), seal) }
+  return { people, proven: () => (seal === undefined ? undefined : openSeal(lines(), seal)) }
 }

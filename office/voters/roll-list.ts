@@ -22,7 +22,7 @@ import {
 } from './compare.ts'
 import { canBeExchanged, fingerprintOf, fixRegisters, heldExchanges } from './fixed-registers.ts'
 import { type Registered, type RegisterFile, readRegisterFile } from './register.ts'
-import { unprovenText } from './seal.ts'
+import { type SealedFor, unprovenText } from './seal.ts'
 import type { VoterList, VoterOptions } from './voter-list.ts'
 import { votersIn } from './voters-in.ts'
 
@@ -54,6 +54,14 @@ export interface RollPlace {
   readonly signer?: Signer
 }
 
+/** A roll, and the file that it was read from. */
+interface ComparedRoll {
+  readonly file: string
+  readonly entries: readonly RollEntry[]
+  readonly isWeighted: boolean
+  readonly hash: Uint8Array
+}
+
 /** The people in the file `voters`, if the options name one. */
 export interface WithList {
   readonly listed: VoterList['voters'] | undefined
@@ -67,15 +75,12 @@ export async function withList<T extends ListOptions>(options: T, desk: Desk): P
 
 /** Compares as much as the options allow, and throws if something differs. For a signer, notes the registers. */
 export async function compareWithList(
-  {
-    file,
-    entries,
-    hash,
-  }: { readonly file: string; readonly entries: readonly RollEntry[]; readonly hash: Uint8Array },
+  roll: ComparedRoll,
   place: RollPlace | undefined,
   options: ListOptions & WithList & { readonly despiteExchange?: boolean },
   desk: Desk,
 ): Promise<Comparison> {
+  const { file, entries, hash } = roll
   const { voters: path, listed: list, register: files = [], despiteExchange = false } = options
   if (path === undefined && files.length > 0)
     throw usageError('--register needs your own list of voters to compare it with: add --voters FILE')
@@ -97,6 +102,10 @@ export async function compareWithList(
   const others = place === undefined ? [] : await otherExchanges(place.client, place.record)
   const { own: registers, given } = splitRegisters(all, hash, others, list, signer)
   const found = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
+  const proofs = read.map((one) => one.proven())
+  for (const [i, { people }] of read.entries())
+    if (registers.includes(people))
+      requireOwnRoll(roll, uuid, proofs[i], people.length, exchange === undefined)
   const people = found.voters
   const holders = exchange && {
     uuid,
@@ -110,7 +119,7 @@ export async function compareWithList(
   warnOfGaps(found, desk)
   if (options.unproven !== 'trust')
     await judgeUnproven(
-      files.filter((_, i) => !read[i]!.isProven()),
+      files.filter((_, i) => proofs[i] === undefined),
       options,
       signer !== undefined,
       desk,
@@ -122,6 +131,30 @@ export async function compareWithList(
     if (holders !== undefined) await noteHolders(signer, holders, comparedRolls)
   }
   return { compared: 'people', people, registers }
+}
+
+/**
+ * Fails if a sealed register was made for another election, or for the same credentials in the other form. A
+ * copy with weights of 1 has another hash, so the maker of the codes would not find its roll accepted.
+ */
+function requireOwnRoll(
+  { file, entries, isWeighted }: ComparedRoll,
+  uuid: string,
+  sealed: Partial<SealedFor> | undefined,
+  lines: number,
+  mayHaveWeights: boolean,
+): void {
+  if (uuid !== '' && (sealed?.uuid ?? uuid) !== uuid)
+    throw new OfficeError(
+      'register-unfit',
+      `the register was made for election ${sealed?.uuid}, so its codes cannot vote in ${uuid}. Ask for new codes`,
+    )
+  if (mayHaveWeights && lines === entries.length && (sealed?.isWeighted ?? isWeighted) !== isWeighted)
+    throw new OfficeError(
+      'register-unfit',
+      `${file} is a changed copy of the roll that the register was made for. ` +
+        'Take roll.json from the registrar who made the codes',
+    )
 }
 
 /** Warns of registers that anybody could have written, and asks before one is used for a signature. */

@@ -3,15 +3,24 @@
  * the register. A roll is public and any registrar can publish it, so the chain does not show who that is.
  */
 import { fromBase64, toBase64 } from '../../base/index.ts'
-import { createSeal, credentialSecret, type SealedLine, verifySeal } from '../../election/index.ts'
+import {
+  createSeal,
+  credentialSecret,
+  type SealedLine,
+  type SealedRegister,
+  verifySeal,
+} from '../../election/index.ts'
 import { systemRandom } from '../../node/random.ts'
 import { type Person, personKey } from './directory.ts'
 
 /** The heading of the column. */
 export const SEAL_COLUMN = 'seal'
 
-/** Keeps a spreadsheet program from taking the cell for a formula. */
-const PREFIX = 'seal:'
+/** The uuid, whether the roll has weights, and the proof. */
+const CELL = /^seal:([^:]+):([01]):([^:]+)$/
+
+/** The roll that a sealed register was made for. */
+export type SealedFor = Omit<SealedRegister, 'lines'>
 
 /** Returns what a seal covers of a line: all by which a voter is found, in any spelling. */
 export function sealedLine(person: Person, credential: Uint8Array): SealedLine {
@@ -19,14 +28,18 @@ export function sealedLine(person: Person, credential: Uint8Array): SealedLine {
 }
 
 /** Returns the cell with the seal. `credentials` are the private ones, in the order of the lines. */
-export function sealCell(uuid: string, lines: readonly SealedLine[], credentials: readonly string[]): string {
-  return PREFIX + toBase64(createSeal(lines, (i) => credentialSecret(uuid, credentials[i]!), systemRandom))
+export function sealCell(register: SealedRegister, credentials: readonly string[]): string {
+  const { uuid, isWeighted } = register
+  const seal = createSeal(register, (i) => credentialSecret(uuid, credentials[i]!), systemRandom)
+  return `seal:${uuid}:${Number(isWeighted)}:${toBase64(seal)}`
 }
 
-/** Whether a cell has the seal of these lines. */
-export function isSealOf(lines: readonly SealedLine[], cell: string): boolean {
-  const seal = fromBase64(cell.slice(PREFIX.length))
-  return seal !== undefined && verifySeal(lines, seal)
+/** Returns what a cell says about the roll, if it has the seal of these lines. */
+export function openSeal(lines: readonly SealedLine[], cell: string): SealedFor | undefined {
+  const [, uuid = '', weighted, proof = ''] = CELL.exec(cell) ?? []
+  const sealedFor = { uuid, isWeighted: weighted === '1' }
+  const seal = fromBase64(proof)
+  return seal !== undefined && verifySeal({ ...sealedFor, lines }, seal) ? sealedFor : undefined
 }
 
 /** Says that nothing shows who wrote a register, and what to do. */

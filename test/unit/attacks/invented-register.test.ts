@@ -84,6 +84,24 @@ describe('a registrar without the codes', () => {
       { registrar: 'registrar 2', protocolVersion: 4, registrars: 3 },
     ))
 
+  it('cannot have a copy with weights of 1 signed, or the roll in another election', () =>
+    inTemporaryDirectory(async (folder) => {
+      const files = await made(folder)
+      const chain = aNewestChain()
+      const other = { ...draft, uuid: 'AnotherVote27x' }
+      const { entries } = await readRoll(files.roll)
+      await publishCopy(chain, files.roll)
+      b.extend(chain, [b.aPreparation(chain.networkId, other, entries).draft])
+      await withChainCommands(chain, async ({ run, write }) => {
+        const given = ['--voters', files.voters, '--register', files.register]
+        const twin = write('twin.json', publicCredentialsJson(entries, true))
+        const copied = await run('roll', 'check', twin, '--election', election, ...given)
+        assert.match(copied.stderr, /error: .* is a changed copy of the roll/)
+        const moved = await run('roll', 'check', files.roll, '--election', other.uuid, ...given)
+        assert.match(moved.stderr, /error: .*its codes cannot vote in AnotherVote27x/)
+      })
+    }))
+
   it('cannot give the commands an invented register or renamed entries without a warning', () =>
     inTemporaryDirectory(async (folder) => {
       const files = await made(folder)

@@ -146,6 +146,8 @@ export interface Poll {
   readonly result?: Votes
   /** The sum of the counts of paper ballots so far. */
   readonly paper?: PaperCount
+  /** Names the electorates whose description or translations differ from those of the first. */
+  readonly otherDescriptions?: readonly string[]
   /** Whether both sums are complete: each electorate has a result, and a count of paper ballots if voters were struck off. */
   readonly isComplete: boolean
 }

@@ -55,6 +55,11 @@ export interface CertifiedPoll {
   readonly electorates: readonly Electorate[]
   /** Whether both sums have the votes of all electorates. */
   readonly isComplete: boolean
+  /**
+   * Names the electorates whose description, with its translations, differs from that of the first one.
+   * The same answer can mean something else there. Absent if there are none.
+   */
+  readonly otherDescriptions?: readonly string[]
   /** The sum of all results so far, without paper ballots. */
   readonly sum?: Counts
   /** The sum of all totals of paper ballots. */

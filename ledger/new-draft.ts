@@ -80,8 +80,12 @@ function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find:
 
 /** Refuses a draft under the id of a poll. Readers would show the poll, and never this election's result. */
 function faultOfPollId({ uuid }: ElectionDraft, find: Find): string | undefined {
-  if (!isPollId(uuid) || find(electorateUuid(uuid, 0)) === undefined) return undefined
-  return `${uuid} is the id of a poll; choose another uuid`
+  const first = isPollId(uuid) ? find(electorateUuid(uuid, 0))?.record : undefined
+  if (first === undefined) return undefined
+  return (
+    `${uuid} could be the id of a poll, because the administrator with the key ` +
+    `${toHex(first.administrator)} has drafted election ${first.draft.uuid}; choose another uuid`
+  )
 }
 
 /** Groups the network's validators and trustees by their comparable names. */

@@ -115,8 +115,9 @@ export function verifyPoll(
   if (first === undefined) return refuse('no-poll', `no poll has the id ${id}`)
   const names: string[] = []
   let found: readonly string[] | undefined
-  for (const { draft, administrator } of records.slice(0, MAX_ELECTORATES)) {
-    if (!isCommon(draft, first.draft) || !equalBytes(administrator, first.administrator)) break
+  for (const record of records.slice(0, MAX_ELECTORATES)) {
+    if (!canSharePoll(record, first)) break
+    const { draft, administrator } = record
     names.push(draft.name)
     if (names.length > 1 && pollId(networkId, administrator, draft, names) === id) found = [...names]
   }
@@ -131,6 +132,11 @@ export function verifyPoll(
     ? pollFault({ poll, electorates })
     : 'the names of its elections begin differently'
   return fault === undefined ? ok({ poll, electorates }) : refuse('no-poll', `${id} is no poll: ${fault}`)
+}
+
+/** Whether two elections have the same administrator, questions and times, as those of a poll must. */
+export function canSharePoll(record: ElectionRecord, other: ElectionRecord): boolean {
+  return equalBytes(record.administrator, other.administrator) && isCommon(record.draft, other.draft)
 }
 
 function isCommon(draft: Common, other: Common): boolean {

@@ -101,8 +101,9 @@ export async function runResult(id: string, options: ResultOptions, context: Con
   await withNetwork(options, context, async ({ client }) => {
     const poll = await pollOf(client, id)
     if (poll !== undefined) {
+      const genesis = orFail(await client.genesis())
       if (save !== undefined) await savePollResult(poll, save)
-      context.say(pollResultText(poll), ...saved)
+      context.say(pollResultText(poll, genesis), ...saved)
       return context.end({ ok: true, ...pollResultJson(poll) })
     }
     const read = await client.result(id)

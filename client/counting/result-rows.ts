@@ -13,6 +13,10 @@ export const RESULT_HEADING: readonly string[] = ['question', 'answer', 'electro
 /** The columns of a poll's result. The sum of all electorates has an empty name. */
 export const POLL_HEADING: readonly string[] = ['electorate', ...RESULT_HEADING]
 
+const OTHER_DESCRIPTION = 'warning: another description than the first electorate'
+/** U+2800 and U+1D159 are symbols that look like a space. */
+const VISIBLE = /[^\p{Z}\p{C}\p{M}\p{Default_Ignorable_Code_Point}\u2800\u{1d159}]/u
+
 /** The columns for these questions. For rankings and grades, there is one more, which says what the figure of the row is. */
 export function resultHeading(
   questions: readonly AnyQuestion[],
@@ -26,9 +30,10 @@ export function resultRows(record: ElectionRecord, result: Counts): readonly (re
   return rowsOf(record.draft.questions, { ...recordFigures(record), result }, agreedTotals(record), [record])
 }
 
-/** Returns the rows of a poll: the sum, each electorate that has a result, and what the sum lacks. */
+/** Returns the rows of a poll: the sum, each electorate with a result, warnings, and what the sum lacks. */
 export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
-  const { electorates, sum, paper } = poll
+  const { sum, paper, otherDescriptions = [] } = poll
+  const electorates = poll.electorates.map((one) => ({ ...one, name: labelOf(one) }))
   const questions = electorates[0]?.read.record.draft.questions ?? []
   const counted = electorates.filter(({ result }) => result !== undefined)
   const records = counted.map(({ read }) => read.record)
@@ -39,8 +44,16 @@ export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
     ...counted.flatMap(({ name, read, result = [] }) =>
       resultRows(read.record, result).map((row) => [name, ...row]),
     ),
+    ...poll.electorates
+      .filter(({ name }) => otherDescriptions.includes(name))
+      .map((one) => [labelOf(one), '', OTHER_DESCRIPTION, '', '', '']),
     ...electorates.flatMap(gapRows),
   ]
+}
+
+/** Returns the uuid if the name has no visible character, because the rows of the sum have an empty name. */
+function labelOf({ name, read }: Electorate): string {
+  return VISIBLE.test(name) ? name : read.record.draft.uuid
 }
 
 function gapRows({ name, read, result, paper }: Electorate): readonly (readonly string[])[] {

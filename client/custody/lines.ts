@@ -41,6 +41,21 @@ export function custodyLines(custody: Custody, words: CustodyWords = ENGLISH_CUS
   return { dangers: dangers.filter((line) => line !== false), facts: facts.filter((line) => line !== false) }
 }
 
+/** Warns of the electorates of a poll in which one registrar decides alone, and so can change the sum. */
+export function loneRegistrarLines(
+  electorates: readonly { readonly name: string; readonly custody: Custody }[],
+  { texts, all, name }: CustodyWords = ENGLISH_CUSTODY,
+): readonly string[] {
+  const byLine = new Map<string, readonly string[]>()
+  for (const one of electorates.filter(({ custody }) => custody.registrarThreshold === 1)) {
+    const line = texts.oneRegistrar(all(one.custody.registrars.map(name)))
+    byLine.set(line, [...(byLine.get(line) ?? []), name(one.name)])
+  }
+  return [...byLine].map(([line, names]) =>
+    names.length === electorates.length ? line : `${all(names)}: ${line}`,
+  )
+}
+
 function ruleText({ mandatory, members, threshold }: Custody, words: CustodyWords): string {
   const { texts, number } = words
   const names = (holders: readonly KeyHolder[]): string =>

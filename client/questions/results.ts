@@ -3,6 +3,7 @@ import { loadArithmetic } from '../../crypto/index.ts'
 import { addCounts, type Counts } from '../../election/index.ts'
 import {
   agreedTotals,
+  canSharePoll,
   electorateUuid,
   givesPollId,
   isIdTaken,
@@ -49,10 +50,12 @@ function resultOf({ record, ceremony, height }: CertifiedElection): Counts | und
 export async function readPoll(reader: Reader, id: string): Promise<CertifiedPoll> {
   if (!isPollId(id))
     throw new PsephosError('unknown-election', `"${id.slice(0, 64)}" is not the id of a poll`)
+  await requireNoEarlierElection(reader, id)
   const [reads] = await Promise.all([readAll(reader, id), loadArithmetic()])
   const records = reads.map(({ record }) => record)
   const names = verifyPoll(reader.trust.networkId, id, records)
   if (!names.ok) throw new PsephosError('unknown-election', names.error.detail)
+  // An election can have taken the id while the electorates were read.
   await requireOwnId(reader, id, names.value.electorates.length)
   const electorates = names.value.electorates.map((name, number): Electorate => {
     const read = reads[number]!
@@ -63,14 +66,25 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
   const papers = electorates.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))
   const counts = sumOf(papers.map((paper) => paper.counts))
   const ballots = papers.reduce((all, paper) => all + paper.ballots, 0)
+  const { description } = records[0]!.draft
+  const others = electorates.filter(({ read }) => read.record.draft.description !== description)
   return {
     id,
     name: names.value.poll,
     electorates,
     isComplete: electorates.every((one) => one.result !== undefined && !isPaperMissing(one)),
+    ...(others.length > 0 && { otherDescriptions: others.map(({ name }) => name) }),
     ...(sum && { sum }),
     ...(counts && { paper: { ballots, counts } }),
   }
+}
+
+/** Throws if an election had this id before electorate 0 was drafted. This needs no other electorate. */
+async function requireNoEarlierElection(reader: Reader, id: string): Promise<void> {
+  const election = await placeOf(reader, id)
+  if (election === undefined) return
+  const first = await placeOf(reader, electorateUuid(id, 0))
+  if (first === undefined || isIdTaken(election, [first])) throw idTaken(id)
 }
 
 /** Throws if an election keeps the id of this poll. */
@@ -83,8 +97,11 @@ async function requireOwnId(reader: Reader, id: string, electorates: number): Pr
     if (place === undefined) throw new PsephosError('no-peer', `no peer that answers has all of poll ${id}`)
     places.push(place)
   }
-  if (isIdTaken(election, places))
-    throw new PsephosError('unknown-election', `${id} is no poll: an election had this id first`)
+  if (isIdTaken(election, places)) throw idTaken(id)
+}
+
+function idTaken(id: string): PsephosError {
+  return new PsephosError('unknown-election', `${id} is no poll: an election had this id first`)
 }
 
 /** Reads the certified place of an election in the list of all elections; undefined if there is none. */
@@ -95,7 +112,7 @@ async function placeOf(reader: Reader, uuid: string): Promise<number | undefined
 
 /**
  * Reads elections by number, several at a time, up to the end of the poll or to the first number that is
- * proved to have none. Any administrator can draft large elections with the numbers after the end.
+ * proved to have none that can belong to it. Any administrator can draft large elections with these numbers.
  */
 async function readAll(reader: Reader, id: string): Promise<readonly CertifiedElection[]> {
   const reads: CertifiedElection[] = []
@@ -108,7 +125,9 @@ async function readAll(reader: Reader, id: string): Promise<readonly CertifiedEl
       for (const read of piece) {
         const records = reads.map(({ record }) => record)
         if (givesPollId(reader.trust.networkId, id, records)) return reads
-        reads.push(await read)
+        const next = await read
+        if (!canSharePoll(next.record, records[0] ?? next.record)) return reads
+        reads.push(next)
       }
     } catch (error) {
       if (error instanceof PsephosError && error.code === 'unknown-election') break

@@ -16,8 +16,11 @@ import { noticeText, resultHtml, resultTable } from './tables.ts'
 
 export const pollResultPage: Page = { path: 'poll-result', show }
 
-/** Names the groups without a result, and those whose votes on paper are missing in the sum. */
-export function gapsOf(texts: Texts, { electorates }: Pick<CertifiedPoll, 'electorates'>): readonly string[] {
+/** Names the groups without a result, with votes on paper missing in the sum, or with another description. */
+export function gapsOf(
+  texts: Texts,
+  { electorates, otherDescriptions }: Pick<CertifiedPoll, 'electorates' | 'otherDescriptions'>,
+): readonly string[] {
   const t = texts.afterwards.result
   const silent = electorates.filter(({ read }) => read.record.result === undefined)
   const unfinished = electorates.filter(
@@ -31,6 +34,7 @@ export function gapsOf(texts: Texts, { electorates }: Pick<CertifiedPoll, 'elect
   return [
     ...(silent.length === 0 ? [] : [t.withoutGroups(names(silent))]),
     ...(unfinished.length === 0 ? [] : [`${names(unfinished)}: ${t.noticeWithoutPaper}`]),
+    ...(otherDescriptions === undefined ? [] : [t.otherDescriptions(namesText(texts, otherDescriptions))]),
   ]
 }
 

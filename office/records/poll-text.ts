@@ -1,12 +1,14 @@
 /** Polls over several electorates: reads them, and describes each electorate and the sum. */
 
 import { assert } from '../../base/index.ts'
+import { loneRegistrarLines } from '../../client/custody/index.ts'
 import type { CertifiedGenesis, CertifiedPoll, Client, Electorate } from '../../client/index.ts'
-import { isPaperMissing, pollFigures, recordFigures, waitingText } from '../../client/index.ts'
+import { custodyOf, isPaperMissing, pollFigures, recordFigures, waitingText } from '../../client/index.ts'
 import type { Counts } from '../../election/index.ts'
 import { addCounts } from '../../election/index.ts'
 import type { ElectionDraft, ElectionSummary, PaperTotals } from '../../ledger/index.ts'
 import { electorateUuid, isIdTaken, isPollId, pollIdIn } from '../../ledger/index.ts'
+import type { Desk } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { localTime } from '../local-time.ts'
 import { oneLine, pairs, table, toIntegers } from '../text.ts'
@@ -43,6 +45,25 @@ export function pollsAmong(
   })
 }
 
+/** Warns if the electorates have different descriptions, which the id of a poll does not cover. */
+export function descriptionWarnings({
+  otherDescriptions,
+}: Pick<CertifiedPoll, 'otherDescriptions'>): readonly string[] {
+  if (otherDescriptions === undefined) return []
+  return [
+    'The same answer may not mean the same in every electorate. These have another ' +
+      `description or translation than the first: ${oneLine(otherDescriptions.join(', '))}.`,
+  ]
+}
+
+/** Warns a registrar if this election is part of a poll with different descriptions. */
+export async function warnOfDescriptions(client: Client, uuid: string, desk: Desk): Promise<void> {
+  const id = pollIdIn(uuid)
+  const poll = id === undefined ? undefined : await client.poll(id)
+  if (poll?.ok && poll.value.electorates.some(({ read }) => read.record.draft.uuid === uuid))
+    for (const line of descriptionWarnings(poll.value)) desk.warn(line)
+}
+
 export function pollText(poll: CertifiedPoll): string {
   const { opensAt, closesAt, questions } = draftOf(poll)
   const ties = tiesText(questions)
@@ -61,29 +82,33 @@ export function pollText(poll: CertifiedPoll): string {
       ['closes', localTime(closesAt)],
     ]),
     table([['electorate', 'uuid', 'phase', 'voters', 'voted'], ...rows]),
+    ...descriptionWarnings(poll),
     ...(waiting.length > 0 ? [waiting.join('\n')] : []),
     ...(ties.length > 0 ? [ties.join('\n')] : []),
   ].join('\n\n')
 }
 
 export function pollJson(poll: CertifiedPoll, genesis: CertifiedGenesis): object {
-  const { id, name, electorates, sum } = poll
+  const { id, name, electorates, sum, otherDescriptions } = poll
   return {
     poll: id,
     name,
+    ...(otherDescriptions && { otherDescriptions }),
     ...(sum && { complete: poll.isComplete, ...sumJson(poll) }),
     electorates: electorates.map(({ name, read }) => ({ electorate: name, ...electionJson(read, genesis) })),
   }
 }
 
 /** Describes the sum, what is missing in it, and the result of each electorate; fails if no electorate has a result. */
-export function pollResultText(poll: CertifiedPoll): string {
+export function pollResultText(poll: CertifiedPoll, genesis: CertifiedGenesis): string {
   const { name, electorates } = poll
   const sum = pollFigures(poll)
   if (sum === undefined)
     throw new OfficeError('not-tallied', electorates.map(({ read }) => whyNoResult(read)).join('; '))
+  const custodies = electorates.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
+  const warnings = [...descriptionWarnings(poll), ...loneRegistrarLines(custodies).map(oneLine)]
   return [
-    `${oneLine(name)}\n\n${sumText(poll)}\n\n${votesText(sum)}`,
+    [oneLine(name), ...warnings, sumText(poll), votesText(sum)].join('\n\n'),
     ...electorates.map((one) => `${oneLine(one.name)}\n\n${electorateText(one)}`),
   ].join('\n\n\n')
 }
@@ -92,6 +117,7 @@ export function pollResultJson(poll: CertifiedPoll): object {
   return {
     poll: poll.id,
     complete: poll.isComplete,
+    ...(poll.otherDescriptions && { otherDescriptions: poll.otherDescriptions }),
     ...sumJson(poll),
     electorates: poll.electorates.map(({ name, read: { record }, result, paper }) => {
       const { draft, phase, ballots, voted } = record

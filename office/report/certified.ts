@@ -17,6 +17,7 @@ import { type Desk, partOf } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../files.ts'
 import type { Connection } from '../network.ts'
+import { descriptionWarnings } from '../records/poll-text.ts'
 import { archiveFacts } from './archive.ts'
 import type { ReportContent } from './figures.ts'
 import { reportPage } from './page.ts'
@@ -83,7 +84,8 @@ export async function reportPoll(
     contents.push(await contentOf(read.record.draft.uuid, network, desk))
   }
   const names = poll.electorates.map(({ name }) => name)
-  await writeNewFile(file, pollPage({ id: poll.id, name: poll.name, names, contents }), 0o644)
+  const warnings = descriptionWarnings(poll)
+  await writeNewFile(file, pollPage({ id: poll.id, name: poll.name, names, contents, warnings }), 0o644)
   const [problem] = contents.flatMap(({ problem }, i) =>
     problem === undefined ? [] : `${names[i]}: ${problem}`,
   )

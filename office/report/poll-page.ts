@@ -15,9 +15,11 @@ export interface PollContent {
   /** The names of the electorates; `contents` has the same order. */
   readonly names: readonly string[]
   readonly contents: readonly ReportContent[]
+  /** Says that the descriptions differ. Then each electorate is shown with its own. */
+  readonly warnings: readonly string[]
 }
 
-export function pollPage({ id, name, names, contents }: PollContent): string {
+export function pollPage({ id, name, names, contents, warnings }: PollContent): string {
   const all = contents.map(figuresOf)
   const [first] = all
   assert(first !== undefined && names.length === all.length, 'a poll has electorates, each with a name')
@@ -31,19 +33,22 @@ export function pollPage({ id, name, names, contents }: PollContent): string {
       ? undefined
       : html`<p><strong>This sum lacks the votes on paper of: ${listed(unfinished)}.</strong></p>`
   const chain = contents[0]?.chain
-  const electorates = contents.map(
-    (content, i) =>
-      html`<section><h2>${foreign(names[i] ?? '')}</h2>${electorateSection(content, all[i] ?? first)}</section>`,
-  )
+  const electorates = contents.map((content, i) => {
+    const own = all[i] ?? first
+    const description = warnings.length > 0 ? html`<p>${foreign(own.description)}</p>` : undefined
+    return html`<section><h2>${foreign(names[i] ?? '')}</h2>
+${description}${electorateSection(content, own)}</section>`
+  })
   const verdict = html`<strong>${standing(names.length - missing.length, names.length)}</strong>${missing.length > 0 && sum ? html` Without a result: ${listed(missing)}.` : undefined}
 ${problems.length > 0 ? html` <strong>The record is NOT SOUND in: ${listed(problems)}.</strong>` : undefined}`
   const heading =
     missing.length + unfinished.length === 0
       ? 'Result of all electorates'
       : 'Sum of the results that there are'
-  const figures = { name, description: first.description }
+  const figures = { name, description: warnings.length > 0 ? '' : first.description }
   const kind = `Report of a poll over ${names.length} electorates`
   return reportFile({ kind, title: `Report of the poll: ${name}`, id, figures, chain, verdict }, [
+    ...warnings.map((line) => html`<p class="panel"><strong>${line}</strong></p>`),
     sum &&
       html`<section><h2>${heading}</h2>${lacking}${questionSection(sum)}${turnoutSection(sum)}</section>`,
     ...electorates,

@@ -25,6 +25,7 @@ import { namesOf } from '../names.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../network.ts'
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
 import { showBeforeSigning } from '../records/custody.ts'
+import { warnOfDescriptions } from '../records/poll-text.ts'
 import { tiesText } from '../records/ties.ts'
 import { lookUntil, send } from '../transact.ts'
 import {
@@ -180,6 +181,7 @@ async function requireRight(
 ): Promise<boolean> {
   const { record } = orFail(await client.election(uuid))
   for (const line of tiesText(record.draft.questions)) desk.progress(line)
+  await warnOfDescriptions(client, uuid, desk)
   await showBeforeSigning(orFail(await client.custody(uuid)), desk)
   if (options.despiteExchange === true) {
     requireOwnTickets(record, roll)

@@ -29,7 +29,10 @@ export async function observe({ client }: Network, id: string, words: () => Word
     return { draw: () => listScreen(words(), { ...listed, exchanges }), isGoingOn: true }
   }
   const poll = isPollId(id) ? await client.poll(id) : undefined
-  if (poll?.ok) return { draw: () => pollScreen(words(), poll.value), isGoingOn: !poll.value.isComplete }
+  if (poll?.ok) {
+    const genesis = await answered(client.genesis())
+    return { draw: () => pollScreen(words(), poll.value, genesis), isGoingOn: !poll.value.isComplete }
+  }
   // A later election can have the poll's id. It must not stand in for a poll that cannot be read.
   if (poll !== undefined && poll.error.code !== 'unknown-election') await answered(Promise.resolve(poll))
   const [election, genesis] = await Promise.all([answered(client.election(id)), answered(client.genesis())])

@@ -1,7 +1,10 @@
 /** A poll over several electorates: the sum of their results, and how each of them stands. */
+import { loneRegistrarLines } from '../../client/custody/index.ts'
 import {
   allVoters,
+  type CertifiedGenesis,
   type CertifiedPoll,
+  custodyOf,
   isPaperMissing,
   pollFigures,
   readDescription,
@@ -14,9 +17,9 @@ import { resultTables, shareNote, turnoutTable } from './result.ts'
 import { section, table, type Words, ways } from './words.ts'
 
 /** Draws the page of a poll. */
-export function pollScreen(words: Words, poll: CertifiedPoll): Screen {
+export function pollScreen(words: Words, poll: CertifiedPoll, genesis: CertifiedGenesis): Screen {
   const { texts, format } = words
-  const { name, electorates, isComplete } = poll
+  const { name, electorates, isComplete, otherDescriptions } = poll
   const { record } = electorates[0]!.read
   const sum = pollFigures(poll)
   const missing = electorates.filter((one) => one.result === undefined || isPaperMissing(one))
@@ -31,12 +34,20 @@ export function pollScreen(words: Words, poll: CertifiedPoll): Screen {
         : '',
     ]
   })
+  const custodies = electorates.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
   return {
     title: name,
     body: [
       record.draft.description !== '' &&
         element('p', { class: 'description' }, foreign(readDescription(record.draft.description).text)),
       element('p', {}, texts.pollStory(format.number(electorates.length))),
+      otherDescriptions &&
+        element(
+          'p',
+          { class: 'panel' },
+          element('strong', {}, texts.otherDescriptions(format.all(otherDescriptions))),
+        ),
+      ...loneRegistrarLines(custodies, words.custody).map((line) => element('p', {}, line)),
       sum === undefined
         ? element('p', {}, element('strong', {}, texts.noSumYet))
         : section(

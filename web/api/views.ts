@@ -121,10 +121,11 @@ export function proofsView(record: ElectionRecord): object {
 
 /** A poll with its electorates and the sum of their results. */
 export function pollView(read: Read<CertifiedPoll>): object {
-  const { id, name, electorates, isComplete, sum, paper } = read.value
+  const { id, name, electorates, isComplete, sum, paper, otherDescriptions } = read.value
   const figures = pollFigures(read.value)
   return {
     ...{ id, name, isComplete },
+    ...(otherDescriptions && { otherDescriptions }),
     ...(figures && {
       questions: votesView({
         ...figures,

@@ -106,6 +106,9 @@ const RESULT: Texts['afterwards']['result'] = {
   paperMissing: 'In diesem Ergebnis fehlen noch die Stimmen auf Papier:',
 
   ofAll: 'Das Ergebnis aller Gruppen',
+  otherDescriptions: (names) =>
+    'Dieselbe Antwort bedeutet vielleicht nicht in jeder Gruppe dasselbe. ' +
+    `Diese Gruppen haben eine andere Beschreibung oder Übersetzung als die erste Gruppe: ${names}.`,
   withoutGroups: (groups) => `Diese Gruppen haben noch kein Ergebnis und sind nicht enthalten: ${groups}.`,
 
   question: 'Frage',

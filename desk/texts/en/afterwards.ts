@@ -103,6 +103,9 @@ const RESULT = {
   paperMissing: 'The votes on paper are not in this result yet:',
 
   ofAll: 'The result of all groups',
+  otherDescriptions: (names: string): string =>
+    'The same answer may not mean the same in every group. ' +
+    `These groups have a different description or translation from the first group: ${names}.`,
   withoutGroups: (groups: string) => `These groups have no result yet and are not included: ${groups}.`,
 
   question: 'Question',

@@ -103,6 +103,9 @@ const RESULT: Texts['afterwards']['result'] = {
   paperMissing: 'Los votos en papel todavía no están en este resultado:',
 
   ofAll: 'Resultado de todos los grupos juntos',
+  otherDescriptions: (names) =>
+    'Puede que la misma respuesta no signifique lo mismo en todos los grupos. ' +
+    `Estos grupos tienen una descripción o traducción distinta de la del primer grupo: ${names}.`,
   withoutGroups: (groups) => `Estos grupos todavía no tienen resultado y no están incluidos: ${groups}.`,
 
   question: 'Pregunta',

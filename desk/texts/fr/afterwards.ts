@@ -103,6 +103,9 @@ const RESULT: Texts['afterwards']['result'] = {
   paperMissing: 'Les voix sur papier ne sont pas encore dans ce résultat :',
 
   ofAll: 'Le résultat de tous les groupes',
+  otherDescriptions: (names) =>
+    'La même réponse n’a peut-être pas le même sens dans tous les groupes. ' +
+    `Ces groupes ont une autre description ou traduction que le premier groupe : ${names}.`,
   withoutGroups: (groups) => `Ces groupes n’ont pas encore de résultat et ne sont pas compris : ${groups}.`,
 
   question: 'Question',

@@ -89,6 +89,9 @@ const RESULT: Texts['afterwards']['result'] = {
   paperMissing: '紙の票は、この結果にまだ含まれていません：',
 
   ofAll: '全グループを合わせた結果',
+  otherDescriptions: (names) =>
+    '同じ回答でも、グループによって意味が異なる可能性があります。' +
+    `次のグループは、説明または翻訳が最初のグループと異なります：${names}`,
   withoutGroups: (groups) => `次のグループはまだ結果が出ていないため、含まれていません：${groups}`,
 
   question: '質問',

@@ -117,6 +117,9 @@ export const TEXTS: Texts = {
   noSumYet: 'لا توجد نتيجة لأي مجموعة بعد.',
   pollResult: 'نتيجة كل المجموعات معًا',
   partialResult: 'مجموع النتائج حتى الآن',
+  otherDescriptions: (names) =>
+    'قد لا تعني الإجابة نفسها الشيء نفسه في كل مجموعة. ' +
+    `يختلف الوصف أو الترجمة في هذه المجموعات عن المجموعة الأولى: ${names}.`,
   withoutSome: (names) => `ما زالت تنقص أصوات: ${names}.`,
   electoratesHeading: 'مجموعات الناخبين',
   electorate: 'المجموعة',

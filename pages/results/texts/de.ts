@@ -129,6 +129,9 @@ export const TEXTS: Texts = {
   noSumYet: 'Noch hat keine Gruppe ein Ergebnis.',
   pollResult: 'Ergebnis aller Gruppen zusammen',
   partialResult: 'Summe der bisherigen Ergebnisse',
+  otherDescriptions: (names) =>
+    'Dieselbe Antwort bedeutet vielleicht nicht in jeder Gruppe dasselbe. ' +
+    `Diese Gruppen haben eine andere Beschreibung oder Übersetzung als die erste Gruppe: ${names}.`,
   withoutSome: (names) => `Es fehlen noch die Stimmen von: ${names}.`,
   electoratesHeading: 'Wählergruppen',
   electorate: 'Gruppe',

@@ -91,6 +91,9 @@ export const TEXTS = {
   noSumYet: 'No group has a result yet.',
   pollResult: 'Result of all groups together',
   partialResult: 'Sum of the results so far',
+  otherDescriptions: (names: string): string =>
+    'The same answer may not mean the same in every group. ' +
+    `These groups have a different description or translation from the first group: ${names}.`,
   withoutSome: (names: string) => `Votes are still missing from: ${names}.`,
   electoratesHeading: 'Groups of voters',
   electorate: 'Group',

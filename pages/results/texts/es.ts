@@ -124,6 +124,9 @@ export const TEXTS: Texts = {
   noSumYet: 'Ningún grupo tiene todavía un resultado.',
   pollResult: 'Resultado de todos los grupos juntos',
   partialResult: 'Suma de los resultados hasta ahora',
+  otherDescriptions: (names) =>
+    'Puede que la misma respuesta no signifique lo mismo en todos los grupos. ' +
+    `Estos grupos tienen una descripción o traducción distinta de la del primer grupo: ${names}.`,
   withoutSome: (names) => `Faltan todavía los votos de: ${names}.`,
   electoratesHeading: 'Grupos de votantes',
   electorate: 'Grupo',

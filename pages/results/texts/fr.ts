@@ -126,6 +126,9 @@ export const TEXTS: Texts = {
   noSumYet: 'Aucun groupe n’a encore de résultat.',
   pollResult: 'Résultat de tous les groupes ensemble',
   partialResult: 'Somme des résultats connus',
+  otherDescriptions: (names) =>
+    'La même réponse n’a peut-être pas le même sens dans tous les groupes. ' +
+    `Ces groupes ont une autre description ou traduction que le premier groupe : ${names}.`,
   withoutSome: (names) => `Il manque encore les voix de : ${names}.`,
   electoratesHeading: 'Groupes d’électeurs',
   electorate: 'Groupe',

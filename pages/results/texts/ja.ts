@@ -116,6 +116,9 @@ export const TEXTS: Texts = {
   noSumYet: '結果が出たグループはまだありません。',
   pollResult: '全グループを合わせた結果',
   partialResult: 'これまでの結果の合計',
+  otherDescriptions: (names) =>
+    '同じ回答でも、グループによって意味が異なる可能性があります。' +
+    `次のグループは、説明または翻訳が最初のグループと異なります：${names}`,
   withoutSome: (names) => `次のグループの票はまだ含まれていません：${names}`,
   electoratesHeading: '有権者グループ',
   electorate: 'グループ',

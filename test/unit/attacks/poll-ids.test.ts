@@ -70,6 +70,6 @@ describe('an id that an election and a poll both have', () => {
     const { drafts } = rivals(chain)
     extend(chain, [drafts.north!])
     const checked = checkTransaction(chain.state, drafts.election!, chain.state.head.time)
-    assert.match(checked.ok ? '' : checked.error.detail, /is the id of a poll/)
+    assert.match(checked.ok ? '' : checked.error.detail, /could be the id of a poll/)
   })
 })

@@ -8,8 +8,10 @@ import {
   decodeElectionProof,
   decodeHeader,
   decodeSummaryProof,
+  type ElectionDraft,
   electorateUuid,
   genesisFile,
+  pollDrafts,
   verifyElection,
   verifyListed,
 } from '../../../ledger/index.ts'
@@ -35,6 +37,11 @@ import { aTalliedPoll } from '../../support/polls.ts'
 interface Certified {
   readonly header: string
   readonly signatures: string
+}
+
+function addDraft(chain: TestChain, draft: ElectionDraft): void {
+  const body = { kind: 'draft', draft, administrator: keyOf('administrator 1') } as const
+  extend(chain, [signed(chain.networkId, body, 'administrator 1')])
 }
 
 /** The answers of a node with this chain, and the questions that reached it. */
@@ -166,12 +173,41 @@ describe('the addresses for software', () => {
     const opensAt = chain.state.head.time + 86_400_000
     for (let number = 3; number < 12; number++) {
       const draft = aDraft({ uuid: electorateUuid(id, number), opensAt, closesAt: opensAt + 86_400_000 })
-      const body = { kind: 'draft', draft, administrator: keyOf('administrator 1') } as const
-      extend(chain, [signed(chain.networkId, body, 'administrator 1')])
+      addDraft(chain, draft)
     }
     const { api, asked } = await anApi(chain)
     assert.equal((await jsonOf(api, `polls/${id}.json`)).electorates.length, 3)
-    assert.equal(asked.filter((protocol) => protocol === 'election').length, 5)
+    // One piece of four numbers, and the id itself before and after.
+    assert.equal(asked.filter((protocol) => protocol === 'election').length, 6)
+  })
+
+  it('stop reading a poll at an earlier election with its id, or at a draft that cannot belong', async () => {
+    const id = 'B'.repeat(28)
+    for (const [hasElection, reads] of [
+      [true, 2],
+      [false, 5],
+    ] as const) {
+      const chain = aChain()
+      const strays = Array.from({ length: 12 }, (_, number) => {
+        const closesAt = aDraft().closesAt + (hasElection ? 0 : number * 1000)
+        return aDraft({ uuid: electorateUuid(id, number), closesAt })
+      })
+      for (const draft of hasElection ? [aDraft({ uuid: id }), ...strays] : strays) addDraft(chain, draft)
+      const { api, asked } = await anApi(chain)
+      await jsonOf(api, `polls/${id}.json`, 404)
+      assert.equal(asked.filter((protocol) => protocol === 'election').length, reads)
+    }
+  })
+
+  it('name the electorates of a poll that have another description', async () => {
+    const chain = aChain()
+    const names = { poll: 'Bridge', electorates: ['North', 'South'] }
+    const unlike = ['Build', 'Cancel'].map((description) => aDraft({ description }))
+    const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), names, unlike)
+    for (const draft of drafts) addDraft(chain, draft)
+    assert.deepEqual((await jsonOf((await anApi(chain)).api, `polls/${id}.json`)).otherDescriptions, [
+      'South',
+    ])
   })
 
   it('ask the node once, however many ask for the same', async () => {

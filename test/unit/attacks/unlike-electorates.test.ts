@@ -2,10 +2,15 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { toHex } from '../../../base/index.ts'
+import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
+import { type CertifiedElection, certifiedGenesis } from '../../../client/index.ts'
 import { gapsOf } from '../../../desk/afterwards/poll-result.ts'
 import { TEXTS } from '../../../desk/texts/en.ts'
 import { publicCredentialsJson } from '../../../election/index.ts'
 import { checkTransaction, electorateUuid, pollDrafts, type Transaction } from '../../../ledger/index.ts'
+import type { Format } from '../../../pages/results/format.ts'
+import { pollScreen } from '../../../pages/results/poll.ts'
+import { TEXTS as texts } from '../../../pages/results/texts/en.ts'
 import { withChainCommands } from '../../support/chain-commands.ts'
 import {
   aBallot,
@@ -17,6 +22,7 @@ import {
   cast,
   extend,
   keyOf,
+  recordOf,
   signed,
   type TestChain,
 } from '../../support/ledger-builders.ts'
@@ -87,6 +93,28 @@ describe('a poll whose electorates differ', () => {
       assert.match(table, new RegExp(`^${electorateUuid(id, 0)},,ballots,1`, 'm'))
       assert.match(table, /^South,,"?warning: another description/m)
     }))
+
+  it('has a page with both warnings', () => {
+    const custody = ENGLISH_CUSTODY
+    const format = { number: String, all: String } as unknown as Format
+    const words = { language: 'en', texts, format, custody } as const
+    const electorates = ['North', 'South'].map((name, number) => ({
+      name,
+      read: { record: recordOf(chain, electorateUuid(id, number)) } as CertifiedElection,
+    }))
+    const poll = { id, name: 'Bridge', electorates, isComplete: false, otherDescriptions: ['South'] }
+    const shown: unknown[] = []
+    const node = { setAttribute: () => {}, append: (...children: unknown[]) => shown.push(...children) }
+    Object.assign(globalThis, { document: { createElement: () => node }, location: { search: '' } })
+    try {
+      pollScreen(words, poll, certifiedGenesis(chain.genesis, { amendments: [], height: 1, time: 0 }))
+    } finally {
+      for (const name of ['document', 'location']) Reflect.deleteProperty(globalThis, name)
+    }
+    const text = shown.filter((child) => typeof child === 'string').join('\n')
+    assert.match(text, /different description or translation from the first group: .?South/)
+    assert.match(text, /^.?South.?: One registrar alone/m)
+  })
 
   it('is pointed out to a registrar who signs a roll', () => {
     const early = aNewestChain()

@@ -40,9 +40,9 @@ export function withAcceptedRolls(
   const own = all[0]!.entries
   const nonces = new Map(own.map(({ person, nonce }) => [person, nonce]))
   /** Whether an entry has a key only because its count leaves out a desk that holds the owner's claim. */
-  const hasTakenKey = (entries: readonly Found[]): boolean => {
+  const hasTakenKey = (entries: readonly Found[], { held }: Count): boolean => {
     const others = entries.filter(({ person, nonce }) => nonces.get(person) !== nonce)
-    return others.length > 0 && sharedKeys(others, [...common, ...others], desks.length).size > 0
+    return others.length > 0 && sharedKeys(others, [...common, ...held()], desks.length).size > 0
   }
   const rolls = new Map(merged.rolls)
   const named = new Map<string, Named>()
@@ -57,7 +57,7 @@ export function withAcceptedRolls(
       const whole = count.entries.filter((entry) => keyIn(election, entry) !== undefined)
       const lists = [whole, withoutOtherGroups(election, whole)]
       const entries = lists.find((list) => hashOf(rollOf(election, list)) === hash)
-      return entries === undefined || hasTakenKey(entries) ? [] : [{ ...count, entries }]
+      return entries === undefined || hasTakenKey(entries, count) ? [] : [{ ...count, entries }]
     })
     return namedRoll(election, own, desks.length, matching)
   }

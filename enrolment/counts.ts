@@ -17,6 +17,8 @@ export interface Source {
 /** The standing entries of one choice of files. */
 export interface Count {
   readonly entries: readonly Found[]
+  /** All copies of entries in these files. */
+  readonly held: () => readonly Found[]
   readonly hasEarlyFile: boolean
 }
 
@@ -47,7 +49,7 @@ export function* countsOf(
     if (files !== counting && files.length < 2) continue
     const { standing } = standingEntries(heldIn(valid, files), files.length)
     const hasEarlyFile = files.some((file) => sources[file]!.isEarly && !counting.includes(file))
-    yield { entries: fitting(standing), hasEarlyFile }
+    yield { entries: fitting(standing), held: () => heldIn(valid, files), hasEarlyFile }
   }
 }
 

@@ -6,9 +6,11 @@ import { Budget, RecentMap, toHex } from '../base/index.ts'
 import {
   type DeskKey,
   type DeskNotice,
+  type EnrolledAs,
   type Entry,
   type EntryReceipt,
   type HandedTicket,
+  personBytes,
   receiptBytes,
   ticketsHash,
 } from '../client/index.ts'
@@ -36,6 +38,11 @@ import { References } from './references.ts'
 /** The key of a desk, with its private part. */
 export interface DeskSigner extends DeskKey {
   readonly privateKey: Uint8Array
+}
+
+/** The answer to an entry: the receipt, and in whose name the entry was stored. */
+interface EntryAnswer extends EntryReceipt {
+  readonly person: EnrolledAs & { readonly signature: string }
 }
 
 export interface DeskParts {
@@ -158,7 +165,7 @@ export class EnrolmentDesk {
   }
 
   /** Enters what a device hands in after a log-in. The receipt is given when the entry is on the disk. */
-  async enter(body: unknown, host = ''): Promise<EntryReceipt> {
+  async enter(body: unknown, host = ''): Promise<EntryAnswer> {
     const { check, book, now, onEntry, clientId } = this.#parts
     this.#requireOpen(LATE_ENTRY_MS)
     const identified = await this.#identify(body, host)
@@ -189,7 +196,7 @@ export class EnrolmentDesk {
       if (entered === 'new') onEntry?.(entryId(nonce, entry))
       else if (entered !== 'same') throw REFUSED[entered]
     }
-    return this.#receipt(entry)
+    return { ...this.#receipt(entry), person: this.#person(identified) }
   }
 
   /** Says whether an entry stands in the name of a log-in, and whether it is this one. */
@@ -234,6 +241,14 @@ export class EnrolmentDesk {
     } finally {
       leave()
     }
+  }
+
+  #person({ entry: { token }, person }: Identified): EntryAnswer['person'] {
+    const { key, check } = this.#parts
+    const { network, election } = check.terms
+    const named = { name: person.name, votes: String(person.weight) }
+    const signature = sign(personBytes({ network, election, token }, named), key.privateKey)
+    return { ...named, signature: toHex(signature) }
   }
 
   #receipt({ tickets: handed }: Entry): EntryReceipt {

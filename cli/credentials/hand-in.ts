@@ -2,7 +2,7 @@
 import { rename } from 'node:fs/promises'
 import { type HandedIn, registrarsIn } from '../../client/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { count } from '../../office/text.ts'
+import { count, oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import { type EnrolmentFile, enrolmentPath, readEnrolmentFile, writeEnrolmentFile } from './enrolment-file.ts'
 import { reasonOfRefusal } from './refusals.ts'
@@ -19,6 +19,20 @@ export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: stri
   const stored = `${count(registrarsIn(receipts), 'desk')} of the ${needed} that are needed stored your entry`
   const what = receipts.length === 0 ? reason : `only ${stored}, so it may not count: ${reason}`
   return new OfficeError(code, `${what}. ${NEXT}${help}`)
+}
+
+/** Says in whose name the desks have stored the entry, and what to do if that is wrong. */
+export function sayEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Context): void {
+  const again =
+    'enrol again with another --out and another desk first after --log-in, and tell the registrars'
+  if (enrolledAs === 'unconfirmed')
+    warn(`too few desks have confirmed that the entry is in your name. To be sure, ${again}`)
+  else if (enrolledAs !== undefined)
+    say(
+      `Your entry is in the name of ${oneLine(enrolledAs.name)}. Number of votes: ${oneLine(enrolledAs.votes)}.`,
+      `If that is not you, another person may have your vote. Do not vote with this credential: ${again}.`,
+      '',
+    )
 }
 
 /** Says that the voter came back with a log-in for another credential. */

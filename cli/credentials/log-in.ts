@@ -41,6 +41,7 @@ import {
   IN_DOUBT,
   markAsSent,
   otherLogIn,
+  sayEnrolledAs,
   sayHandedIn,
   setAside,
   unconfirmed,
@@ -97,6 +98,7 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
     const advice = isSure ? 'Most desks have, which is enough' : IN_DOUBT
     for (const { desk: address, message } of refusals)
       context.warn(`desk ${address} has not stored your entry: ${message}. ${advice}`)
+    sayEnrolledAs(handed, context)
     await sayWhatNow(client, { ...file, receipts }, isSure, options, context)
     context.end({
       ok: true,
@@ -107,6 +109,7 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
       closesAt: file.closesAt,
       desks: receipts.map(({ desk: address }) => address),
       refusals,
+      enrolledAs: handed.enrolledAs,
     })
   })
 }

@@ -1,5 +1,6 @@
 /** Reads the JSON with which enrolment desks answer. Fields that this release does not know are left out. */
 import type { DeskKey, DeskNotice, DeskRefusal, EntryReceipt } from './messages.ts'
+import type { EnrolledAs } from './types.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 type Types<T> = { readonly [K in keyof T]-?: 'string' | 'number' }
@@ -31,6 +32,14 @@ export function parseReceipt(json: unknown): EntryReceipt | undefined {
   const fields = fieldsIn<Omit<EntryReceipt, 'key'>>(json, types)
   const key = keyIn(json)
   return fields && key && { ...fields, key }
+}
+
+type SignedPerson = EnrolledAs & { readonly signature: string }
+
+/** Reads the person beside a receipt. Older desks name none. */
+export function parsePerson(json: unknown): SignedPerson | undefined {
+  const { person } = (json ?? {}) as Fields
+  return fieldsIn<SignedPerson>(person, { name: 'string', votes: 'string', signature: 'string' })
 }
 
 /** Its version can be a newer one. */

@@ -5,9 +5,10 @@ import { PsephosError } from '../error.ts'
 import { DESK_ANSWER_BYTES_MAX, DESK_TIMEOUT_MS } from '../limits.ts'
 import { deskAddress } from './address.ts'
 import { parseNotice, parseReceipt, parseRefusal } from './answers.ts'
+import { agreedPerson, type NamedReceipt, signedPerson } from './enrolled-as.ts'
 import type { DeskNotice, Entry } from './messages.ts'
 import { type ReceiptFacts, receiptProblem, registrarsIn } from './receipts.ts'
-import type { DeskFailure, DeskReceipt, EnrolmentStanding, HandedIn, LoggedIn } from './types.ts'
+import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from './types.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -65,18 +66,22 @@ export async function handInAt(
   const text = entryText(entry)
   const { tickets } = JSON.parse(text) as Entry
   const addresses = [...new Set(desks.map((desk) => webAddress(desk) ?? desk))]
-  const outcomes = await Promise.all(addresses.map((desk) => handInAtOne(desk, text, { ...facts, tickets })))
-  const receipts = outcomes.filter((one) => 'receipt' in one)
+  const known = { ...facts, tickets, token: entry.token }
+  const outcomes = await Promise.all(addresses.map((desk) => handInAtOne(desk, text, known)))
+  const named = outcomes.filter((one) => 'receipt' in one)
+  const receipts = named.map(({ desk, receipt }) => ({ desk, receipt }))
   const refusals = outcomes.filter((one) => 'code' in one)
   const needed = Math.floor(Math.min(addresses.length, facts.registrars.length) / 2) + 1
-  return { receipts, refusals, needed, hasMajority: registrarsIn(receipts) >= needed }
+  const hasMajority = registrarsIn(receipts) >= needed
+  const enrolledAs = agreedPerson(named, needed)
+  return { receipts, refusals, needed, hasMajority, ...(enrolledAs !== undefined && { enrolledAs }) }
 }
 
 async function handInAtOne(
   desk: string,
   text: string,
-  facts: ReceiptFacts,
-): Promise<DeskReceipt | DeskFailure> {
+  facts: ReceiptFacts & { readonly token: string },
+): Promise<NamedReceipt | DeskFailure> {
   try {
     const { json, status, isOk } = await ask(deskAddress(desk), 'entries', text)
     const refusal = parseRefusal(json)
@@ -86,7 +91,7 @@ async function handInAtOne(
       return { desk, code: 'unreachable', message: `its answer makes no sense (status ${status})` }
     const problem = receiptProblem(receipt, facts)
     return problem === undefined
-      ? { desk, receipt }
+      ? { desk, receipt, person: signedPerson(json, receipt.key.publicKey, facts) }
       : { desk, code: 'receipt-invalid', message: `its receipt proves nothing: ${problem}` }
   } catch (error) {
     return { desk, code: 'unreachable', message: reasonOf(error) }

@@ -49,6 +49,13 @@ export interface DeskFailure {
   readonly message: string
 }
 
+/** A person as the list of voters has them. */
+export interface EnrolledAs {
+  readonly name: string
+  /** The number of votes, in decimal digits. */
+  readonly votes: string
+}
+
 /** What the desks answered to an entry. */
 export interface HandedIn {
   readonly receipts: readonly DeskReceipt[]
@@ -63,6 +70,12 @@ export interface HandedIn {
    * another desk.
    */
   readonly hasMajority: boolean
+  /**
+   * In whose name most desks have stored the entry; `unconfirmed` if too few say the same; missing if no desk
+   * says it, as older ones do not. Show it to the voter, because the desk of the log-in can have given the device
+   * another person's token. Do not store it with the credential.
+   */
+  readonly enrolledAs?: EnrolledAs | 'unconfirmed'
 }
 
 /** What a desk has about the person who has logged in. */

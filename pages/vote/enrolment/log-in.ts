@@ -215,6 +215,7 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
       const unconfirmed = handed.refusals.length > 0 && earlier.length > 0 ? earlier : undefined
       keys.keep({ ...answered, receipts: handed.receipts, unconfirmed })
       state.hasJustEnrolled = true
+      state.named = { nonce: key.nonce, person: handed.enrolledAs }
       return show(undefined)
     }
     keys.keep(spent(answered, handed, doubting))
@@ -226,6 +227,14 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
     const message = error instanceof Error ? error.message : String(error)
     show({ kind: 'refused', code: token === undefined ? 'not-logged-in' : 'unreachable', message, token })
   }
+}
+
+/** Takes back an enrolment that may be in another name. The next log-in goes through another desk. */
+export async function enrolAgain(state: State, nonce: string): Promise<void> {
+  const key = keyOf(state)
+  // The key stays among the unconfirmed ones, in case the voter does not log in again.
+  if (key?.nonce === nonce) state.keys.keep({ ...key, receipts: [], unconfirmed: sentKeys(key) })
+  await state.visit.begin(state.election.uuid)
 }
 
 /**

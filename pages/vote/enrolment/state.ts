@@ -1,5 +1,12 @@
 /** What the part for voters who log in knows while the page is open, and the parts of the page that it uses. */
-import type { DeskFailure, DeskNotice, Election, PreparedLogIn, VoterStatus } from '../../../client/pages.ts'
+import type {
+  DeskFailure,
+  DeskNotice,
+  Election,
+  HandedIn,
+  PreparedLogIn,
+  VoterStatus,
+} from '../../../client/pages.ts'
 import type { NetworkClient } from '../network.ts'
 import type { Visit } from '../visit.ts'
 import type { Key, Keys } from './keys.ts'
@@ -80,6 +87,8 @@ export interface State {
   isVoid?: boolean
   /** Whether the page has just enrolled the key. Otherwise the key can be that of another person. */
   hasJustEnrolled?: boolean
+  /** In whose name the desks have stored the key with this nonce. It is never stored: others may use the device. */
+  named?: { readonly nonce: string; readonly person: HandedIn['enrolledAs'] }
 }
 
 /** The key on this device for the election. */

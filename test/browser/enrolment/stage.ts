@@ -19,7 +19,10 @@ import { aTownWithPages, freePorts, type PagesTown } from '../town.ts'
 /** Names of people at the provider. `eve` is not on the list of voters, and two voters share the address of `twin`. */
 export const PEOPLE: People = {
   ...Object.fromEntries(
-    ['ada', 'bo', 'cy', 'di', 'fay', 'gus'].map((name) => [name, { email: `${name}@athens.example`, name }]),
+    ['ada', 'bo', 'cy', 'di', 'fay', 'gus', 'hal'].map((name) => [
+      name,
+      { email: `${name}@athens.example`, name },
+    ]),
   ),
   eve: { email: 'eve@elsewhere.example', name: 'Eve' },
   twin: { email: 'twins@athens.example', name: 'Twin' },
@@ -32,6 +35,7 @@ Cy,cy@athens.example
 Di,di@athens.example
 Fay,fay@athens.example
 Gus,gus@athens.example
+Hal,hal@athens.example
 Kim,twins@athens.example
 Tim,twins@athens.example
 `

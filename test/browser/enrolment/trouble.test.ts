@@ -71,6 +71,26 @@ describe('enrolment in trouble', function () {
     }
   })
 
+  it('shows whose log-in it was, stores no name, and enrols again through the other desk', async () => {
+    const { page } = await aBrowser(stage)
+    await page.goto(election.address)
+    await logIn(page, 'hal')
+    await page.getByText('You are enrolled as: Hal').waitFor()
+    const stored = (): Promise<string> => page.evaluate(() => localStorage.getItem('psephos-keys') ?? '')
+    assert.doesNotMatch(await stored(), /"Hal"|"person"/)
+    const [first] = JSON.parse(await stored())
+    await page.getByRole('button', { name: 'Enrol again' }).click()
+    await page.context().clearCookies()
+    // A provider's times are in whole seconds.
+    await page.waitForTimeout(1100)
+    await logIn(page, 'hal')
+    await page.getByText('You are enrolled as: Hal').waitFor()
+    const [second] = JSON.parse(await stored())
+    assert.notEqual(second.desk, first.desk)
+    assert.notEqual(second.code, first.code)
+    await page.context().close()
+  })
+
   it('asks for a new log-in if the page was closed before a desk had the entry, and makes a new key', async () => {
     const { page } = await aBrowser(stage)
     await page.route(ENTRIES, () => new Promise(() => undefined))

@@ -1,5 +1,14 @@
 - main:
   - heading "You are enrolled" [level=1]
+  - paragraph:
+    - text: "You are enrolled as:"
+    - strong: Ada
+  - paragraph:
+    - text: "Number of votes:"
+    - strong: "1"
+  - paragraph: If that is not you, someone else may have your vote. Do not vote with this key. Enrol again, and call the office.
+  - paragraph:
+    - button "Enrol again"
   - paragraph: You can vote from TIME, on this device and without a log-in.
   - paragraph: Open this page again shortly before. It tells you whether you are on the roll.
   - paragraph: The registrars can see whether you vote, because they know whose key it is. They cannot see what you choose.

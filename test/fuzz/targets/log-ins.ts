@@ -1,7 +1,7 @@
 /** What a voter's device reads when voters log in: the answers of enrolment desks, and its own file beside the credential. */
 import { ok, type Result, refuse } from '../../../base/index.ts'
 import { parseEnrolmentFile } from '../../../cli/credentials/enrolment-file.ts'
-import { parseNotice, parseReceipt, parseRefusal } from '../../../client/enrolment/answers.ts'
+import { parseNotice, parsePerson, parseReceipt, parseRefusal } from '../../../client/enrolment/answers.ts'
 import { aNotice, aReceipt } from '../../support/answering-desk.ts'
 import { ofJson, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
@@ -32,6 +32,14 @@ export function logIns(): readonly Target[] {
         samples: [receipt],
       },
       (json) => found(parseReceipt(json)),
+    ),
+    ofJson(
+      {
+        name: 'person of an entry',
+        covers: 'client/enrolment/answers.ts parsePerson',
+        samples: [{ person: { name: 'Ada', votes: '5', signature: 'ab'.repeat(64) } }],
+      },
+      (json) => found(parsePerson(json)),
     ),
     ofJson(
       {

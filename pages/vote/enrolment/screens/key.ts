@@ -4,6 +4,7 @@ import { fileName, saveFile } from '../../../parts/files.ts'
 import type { Screen } from '../../../parts/frame.ts'
 import { writeTime } from '../../../parts/times.ts'
 import type { Key } from '../keys.ts'
+import { enrolAgain } from '../log-in.ts'
 import { qrCode } from '../qr.ts'
 import type { State } from '../state.ts'
 import { remains } from './remains.ts'
@@ -34,6 +35,7 @@ export function keyScreen(state: State, key: Key): Screen {
     title,
     body: [
       element('h1', {}, title),
+      enrolledAs(state, key),
       isBefore && element('p', { class: 'lead unprinted' }, help(writeTime(visit.language(), opensAt))),
       isBefore && element('p', { class: 'unprinted' }, texts.lookLater),
       element('p', { class: 'unprinted' }, key.hidesWhoVotes ? texts.hidden : texts.seen),
@@ -71,6 +73,26 @@ export function keyScreen(state: State, key: Key): Screen {
       ),
     ],
   }
+}
+
+/** Says in whose name the key was enrolled, only right after the log-in. */
+function enrolledAs(state: State, { nonce }: Key): Child {
+  const { named, hasJustEnrolled } = state
+  if (hasJustEnrolled !== true || named?.nonce !== nonce || named.person === undefined) return false
+  const { person } = named
+  const texts = state.texts()
+  const fact = (label: string, value: string): HTMLElement =>
+    element('p', { class: 'lead' }, label, ': ', element('strong', { dir: 'auto', translate: 'no' }, value))
+  const lines =
+    person === 'unconfirmed'
+      ? [element('p', { class: 'lead' }, texts.nameUnconfirmed)]
+      : [
+          fact(texts.enrolledAs, person.name),
+          fact(texts.votes, person.votes),
+          element('p', {}, texts.otherName),
+        ]
+  const again = button(texts.enrolAgain, () => enrolAgain(state, nonce), { class: 'secondary' })
+  return element('div', { class: 'unprinted' }, ...lines, element('p', {}, again))
 }
 
 /** What a voter must know who has exchanged a letter for the key. */

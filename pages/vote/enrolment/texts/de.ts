@@ -78,6 +78,16 @@ export const TEXTS: Texts = {
   tryAgain: 'Erneut versuchen',
   enrolled: 'Sie sind eingetragen',
   enrolledHelp: (time) => `Sie können abstimmen ab ${time}, auf diesem Gerät und ohne Anmeldung.`,
+  enrolledAs: 'Sie sind eingetragen als',
+  votes: 'Zahl der Stimmen',
+  otherName:
+    'Wenn Sie das nicht sind, hat vielleicht jemand anderes Ihre Stimme. ' +
+    'Stimmen Sie nicht mit diesem Schlüssel ab. Tragen Sie sich neu ein, und rufen Sie die zuständige Stelle an.',
+  nameUnconfirmed:
+    'Zu wenige Stellen haben bestätigt, dass dieser Schlüssel auf Ihren Namen eingetragen ist. ' +
+    'Tragen Sie sich zur Sicherheit neu ein. ' +
+    'Wenn Sie diese Meldung wieder sehen, rufen Sie die zuständige Stelle an.',
+  enrolAgain: 'Neu eintragen',
   somebodyEnrolled: 'Auf diesem Gerät hat sich jemand eingetragen.',
   ifYou: (time) =>
     `Wenn Sie das waren, können Sie abstimmen ab ${time}, auf diesem Gerät und ohne Anmeldung.`,

@@ -78,6 +78,13 @@ export const TEXTS = {
   tryAgain: 'Try again',
   enrolled: 'You are enrolled',
   enrolledHelp: (time: string) => `You can vote from ${time}, on this device and without a log-in.`,
+  enrolledAs: 'You are enrolled as',
+  votes: 'Number of votes',
+  otherName: ('If that is not you, someone else may have your vote. Do not vote with this key. ' +
+    'Enrol again, and call the office.') as string,
+  nameUnconfirmed: ('Not enough enrolment desks have confirmed that this key is in your name. ' +
+    'To be sure, enrol again. If you see this message again, call the office.') as string,
+  enrolAgain: 'Enrol again',
   somebodyEnrolled: 'Somebody has enrolled on this device.',
   ifYou: (time: string) => `If it was you, you can vote from ${time}, on this device and without a log-in.`,
   notYou: 'If it was not you',

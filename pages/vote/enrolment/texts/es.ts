@@ -75,6 +75,15 @@ export const TEXTS: Texts = {
   tryAgain: 'Intentar de nuevo',
   enrolled: 'Su inscripción está hecha',
   enrolledHelp: (time) => `Podrá votar a partir del ${time}, en este dispositivo y sin iniciar sesión.`,
+  enrolledAs: 'Su inscripción está a nombre de',
+  votes: 'Número de votos',
+  otherName:
+    'Si no es usted, puede que otra persona tenga su voto. No vote con esta clave. ' +
+    'Inscríbase de nuevo y llame a la oficina.',
+  nameUnconfirmed:
+    'No hay suficientes confirmaciones de que esta clave está a su nombre. ' +
+    'Por seguridad, inscríbase de nuevo. Si vuelve a ver este mensaje, llame a la oficina.',
+  enrolAgain: 'Inscribirse de nuevo',
   somebodyEnrolled: 'Alguien se ha inscrito en este dispositivo.',
   ifYou: (time) =>
     `Si fue usted, podrá votar a partir del ${time}, en este dispositivo y sin iniciar sesión.`,

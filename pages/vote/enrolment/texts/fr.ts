@@ -77,6 +77,15 @@ export const TEXTS: Texts = {
   tryAgain: 'Réessayer',
   enrolled: 'Votre inscription est faite',
   enrolledHelp: (time) => `Vous pourrez voter à partir du ${time}, sur cet appareil et sans connexion.`,
+  enrolledAs: 'Votre inscription est au nom de',
+  votes: 'Nombre de voix',
+  otherName:
+    'Si ce n’est pas vous, quelqu’un d’autre a peut-être votre voix. Ne votez pas avec cette clé. ' +
+    'Inscrivez-vous de nouveau et appelez le service.',
+  nameUnconfirmed:
+    'Il n’y a pas assez de confirmations que cette clé est à votre nom. ' +
+    'Par précaution, inscrivez-vous de nouveau. Si ce message revient, appelez le service.',
+  enrolAgain: 'S’inscrire de nouveau',
   somebodyEnrolled: 'Quelqu’un s’est inscrit sur cet appareil.',
   ifYou: (time) =>
     `Si c’était vous, vous pourrez voter à partir du ${time}, sur cet appareil et sans connexion.`,

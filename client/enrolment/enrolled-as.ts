@@ -1,0 +1,45 @@
+/**
+ * In whose name an entry was stored. The desk of the log-in can give a device the token of another person, and
+ * the device cannot tell that from the token. So each desk signs whose token it is.
+ *
+ * The statement is apart from the receipt, because devices store receipts and must not store names. It is
+ * signed, because a desk can pass on the receipts of other desks as its own answer.
+ */
+import { utf8 } from '../../base/index.ts'
+import { sha256Hex } from '../../crypto/index.ts'
+import { parsePerson } from './answers.ts'
+import { isSigned, type ReceiptFacts, registrarsIn } from './receipts.ts'
+import type { DeskReceipt, EnrolledAs, HandedIn } from './types.ts'
+
+/** A log-in, and the election that it is for. */
+type TokenFacts = Pick<ReceiptFacts, 'network' | 'election'> & { readonly token: string }
+
+/** A verified receipt, and the person that its desk has named. */
+export interface NamedReceipt extends DeskReceipt {
+  readonly person: EnrolledAs | undefined
+}
+
+/** What a desk signs to say whose token it has got. */
+export function personBytes(
+  { network, election, token }: TokenFacts,
+  { name, votes }: EnrolledAs,
+): Uint8Array {
+  return utf8(JSON.stringify(['psephos/enrolled-as/1', network, election, sha256Hex(token), votes, name]))
+}
+
+/** Returns the person in a desk's answer to an entry, if `deskKey` has signed it for this token. */
+export function signedPerson(json: unknown, deskKey: string, facts: TokenFacts): EnrolledAs | undefined {
+  const read = parsePerson(json)
+  if (read === undefined) return undefined
+  const { signature, ...person } = read
+  return isSigned(personBytes(facts, person), signature, deskKey) ? person : undefined
+}
+
+/** Returns the person that `needed` registrars name. So one desk of several cannot show a text of its own. */
+export function agreedPerson(receipts: readonly NamedReceipt[], needed: number): HandedIn['enrolledAs'] {
+  const people = receipts.flatMap(({ person }) => person ?? [])
+  if (people.length === 0) return undefined
+  const isAgreed = ({ name, votes }: EnrolledAs): boolean =>
+    registrarsIn(receipts.filter(({ person }) => person?.name === name && person.votes === votes)) >= needed
+  return people.find(isAgreed) ?? 'unconfirmed'
+}

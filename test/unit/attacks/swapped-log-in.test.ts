@@ -1,0 +1,80 @@
+/** The third desk cheats. It gives Ada's device the token of its helper Max, or lies about an honest log-in. */
+import { strict as assert } from 'node:assert'
+import { unwrap, utf8 } from '../../../base/index.ts'
+import { sayEnrolledAs } from '../../../cli/credentials/hand-in.ts'
+import { handInAt } from '../../../client/enrolment/desks.ts'
+import type { Entry, HandedIn } from '../../../client/index.ts'
+import { Book } from '../../../enrolment/book.ts'
+import { EnrolmentDesk } from '../../../enrolment/desk.ts'
+import { EntryCheck } from '../../../enrolment/entry.ts'
+import { People } from '../../../enrolment/people.ts'
+import { ProviderKeys } from '../../../enrolment/token.ts'
+import { readVoterList } from '../../../office/index.ts'
+import { startAnsweringDesk } from '../../support/answering-desk.ts'
+import { aDeskKey } from '../../support/enrolment-desk.ts'
+import { privateKeyOf } from '../../support/ledger-builders.ts'
+import { memoryDatabase } from '../../support/memory-database.ts'
+import { anEnrolment, DESKS } from '../../support/merged-desks.ts'
+
+const LIST = 'name,votes,email\nAda,5,ada@x.example\nMax,1,max@x.example\n'
+
+describe('a device whose log-in a desk can have swapped', () => {
+  let handIn: (answers: readonly unknown[]) => Promise<HandedIn>
+  /** The answers of the three desks to the device's entry, which has Max's token. */
+  let honest: Awaited<ReturnType<EnrolmentDesk['enter']>>[]
+  /** The same with Ada's token. */
+  let forAda: typeof honest
+  /** The answer of the third desk with a name of its own making. */
+  let lie: unknown
+
+  before(async () => {
+    const town = anEnrolment()
+    const { terms } = town
+    const keys = new ProviderKeys([town.providerKey])
+    const signers = DESKS.map((name) => aDeskKey(terms.network, terms.election, privateKeyOf(name), 1e7))
+    const answers = (entry: Entry, list = LIST) =>
+      Promise.all(
+        signers.map(async (key) => {
+          const people = new People(unwrap(readVoterList(utf8(list))), terms.person)
+          const { book } = await Book.open(memoryDatabase(), () => undefined)
+          const parts = { check: new EntryCheck(terms, people, keys), book, key, keys: { keys } }
+          return new EnrolmentDesk({ ...parts, now: () => 2_002_000, clientId: 'a' } as never).enter(entry)
+        }),
+      )
+    const tickets = [town.ticket(0), town.ticket(4)]
+    const entry = await town.entry('max', tickets)
+    honest = await answers(entry)
+    forAda = await answers(await town.entry('ada', tickets))
+    lie = (await answers(entry, LIST.replace('Max', 'Send your key to me')))[2]
+    handIn = async (given) => {
+      const desks = await Promise.all(given.map((answer) => startAnsweringDesk(() => [200, answer])))
+      const addresses = desks.map(({ address }) => address)
+      const facts = { ...terms, registrars: signers.map(({ registrar }) => registrar) }
+      return handInAt(addresses, { entry: JSON.stringify(entry), token: entry.token }, facts).finally(() => {
+        for (const desk of desks) desk.close()
+      })
+    }
+  })
+
+  it('learns whose log-in it has handed in, whatever one desk says', async () => {
+    const handed = await handIn([lie, honest[0], honest[1]])
+    assert.deepEqual(handed.enrolledAs, { name: 'Max', votes: '1' })
+    assert.doesNotMatch(JSON.stringify(handed.receipts), /Max|person/, 'devices store the receipts')
+    const lines: string[] = []
+    sayEnrolledAs(handed, { say: (...said: string[]) => lines.push(...said) } as never)
+    assert.match(lines.join('\n'), /name of Max\. Number of votes: 1\.\nIf that is not you/)
+  })
+
+  it('shows no name that only one desk gives, also beside the receipts of others', async () => {
+    const copies = honest.map((answer) => ({ ...answer, person: { ...answer.person, name: 'Ada' } }))
+    const moved = honest.map((answer, i) => ({ ...answer, person: forAda[i]!.person }))
+    const handed = await handIn([lie, lie, ...copies, ...moved, honest[0]])
+    assert.equal(handed.enrolledAs, 'unconfirmed')
+    assert.equal(handed.hasMajority, true)
+  })
+
+  it('still enrols at older desks, which name no person', async () => {
+    const handed = await handIn(honest.map(({ person: _, ...receipt }) => receipt))
+    assert.deepEqual([handed.hasMajority, handed.enrolledAs], [true, undefined])
+  })
+})

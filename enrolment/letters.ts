@@ -46,7 +46,13 @@ export async function readLetters(
   const enrolled = new Set([...rolls.values()].flatMap((all) => all.map(({ person }) => person.place)))
   const holdersIn = async (election: string, register: string): Promise<readonly Enrollee[]> => {
     const read = await readRegisterFile(election, register)
-    if (read.proven() === undefined) desk?.warn(unprovenText(register))
+    const sealed = read.proven()
+    if (sealed === undefined) desk?.warn(unprovenText(register))
+    else if (sealed.uuid !== election)
+      throw new OfficeError(
+        'letters-invalid',
+        `${register} was made for ${sealed.uuid}, so its codes cannot vote in ${election}; ask for new letters`,
+      )
     return read.people.map((holder) => {
       const person = find(holder)
       if (person !== undefined) return { person, credential: holder.credentialOf() }

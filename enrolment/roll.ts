@@ -1,7 +1,7 @@
 /** Makes the rolls from the evidence of all desks, and writes them with the register: who has which entry. */
 import { join } from 'node:path'
 import { toHex } from '../base/index.ts'
-import { payloadHash, publicCredentialsJson, type RollEntry } from '../election/index.ts'
+import { publicCredentialsJson, type RollEntry } from '../election/index.ts'
 import { type Desk, slowProgress } from '../office/desk.ts'
 import { OfficeError } from '../office/error.ts'
 import { makePrivateDirectory, requireFree } from '../office/files.ts'
@@ -10,6 +10,7 @@ import { writeTable } from '../office/spreadsheet.ts'
 import type { TableFormat } from '../office/table-format.ts'
 import { writeRoll } from '../office/voters/credentials.ts'
 import { warnOfWeights } from '../office/voters/roll.ts'
+import { formHash } from '../office/voters/roll-forms.ts'
 import { votersIn } from '../office/voters/voters-in.ts'
 import type { WeightReport } from '../office/voters/weight-report.ts'
 import { withAcceptedRolls } from './accepted.ts'
@@ -95,8 +96,9 @@ export async function makeRolls(
   })
   const entriesOf = (enrollees: readonly Enrollee[]): readonly RollEntry[] =>
     enrollees.map(({ person, credential }) => entryOf(credential, person.weight))
+  const acceptedHash = isExchange ? undefined : options.accepted?.values().next().value
   const merged = withAcceptedRolls(choices, options.accepted ?? new Map(), (roll) =>
-    toHex(payloadHash(publicCredentialsJson(entriesOf(roll), isWeighted))),
+    formHash(publicCredentialsJson(entriesOf(roll), isWeighted), acceptedHash),
   )
   const { terms, people, enrolled, desks, electionName } = merged
   const faults = withFewKeyNotes(merged.faults)

@@ -2,10 +2,11 @@
 import { stat } from 'node:fs/promises'
 import { type Refusal, toHex } from '../../base/index.ts'
 import type { CertifiedElection } from '../../client/index.ts'
-import { isUuid, payloadHash } from '../../election/index.ts'
+import { isUuid } from '../../election/index.ts'
 import { readText } from '../../office/files.ts'
 import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
 import type { Html } from '../../office/report/html.ts'
+import { formHash } from '../../office/voters/roll-forms.ts'
 import { isPutAway } from '../afterwards/journal.ts'
 import { accessOf } from '../draft/content.ts'
 import { publishedPoll, sentGroups } from '../draft/groups.ts'
@@ -69,7 +70,7 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     exchangesWithVoters: counted && exchangesWithVoters(counted),
     isTried: await isTried(folder, draft),
     voters: journal.voters?.voters,
-    roll: roll && (await rollHash(roll)),
+    roll: roll && (await rollHash(roll, accepted && toHex(accepted.hash))),
     mails: await mailsSent(folder),
     isPrinted:
       journal.voters !== undefined &&
@@ -138,13 +139,16 @@ export function whyNoRecord({ texts }: Visit, { reading }: ElectionVisit): strin
 
 const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
 
-/** Returns the hash of a roll file. It reads the file again only if a newer roll has replaced it. */
-export async function rollHash(path: string): Promise<string> {
+/**
+ * Returns the hash of a roll file, or `accepted` if that is the hash of its other form. It reads the file
+ * again only if a newer roll has replaced it.
+ */
+export async function rollHash(path: string, accepted?: string): Promise<string> {
   const { ino, mtimeMs } = await stat(path)
   const version = `${ino} ${mtimeMs}`
-  const known = hashes.get(path)
+  const known = hashes.get(`${accepted} ${path}`)
   if (known?.version === version) return known.hash
-  const hash = toHex(payloadHash((await readText(path, ROLL_BYTES_MAX)).trimEnd()))
-  hashes.set(path, { version, hash })
+  const hash = formHash(await readText(path, ROLL_BYTES_MAX), accepted)
+  hashes.set(`${accepted} ${path}`, { version, hash })
   return hash
 }

@@ -7,6 +7,7 @@ import { finalFrom } from '../../enrolment/completeness.ts'
 import { exists } from '../../node/home/home.ts'
 import { readText } from '../../office/files.ts'
 import { ROLL_BYTES_MAX, VOTERS_BYTES_MAX } from '../../office/limits.ts'
+import { isRollOf } from '../../office/voters/roll-forms.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 import { JsonFile } from '../folder/json-file.ts'
 import { STANDINGS, type Standing } from './standing.ts'
@@ -161,7 +162,11 @@ export async function matchingRolls(
   const { standing = 'agreed', desks, at } = counted
   const isWitnessed = standing === 'doubtful' && desks.length >= 2 && at >= finalFrom(counted)
   if (standing !== 'agreed' && !isWitnessed) return []
-  const rolls = counted.rolls.filter(({ election }) => accepted.has(election))
-  const hashes = await rollHashes(folder, { ...counted, rolls })
-  return rolls.filter(({ election }) => hashes.get(election) === accepted.get(election))
+  const matching: MadeRoll[] = []
+  for (const roll of counted.rolls) {
+    const [hash, path] = [accepted.get(roll.election), rollPath(folder, counted, roll)]
+    if (hash === undefined || !(await exists(path))) continue
+    if (isRollOf(await readText(path, ROLL_BYTES_MAX), hash)) matching.push(roll)
+  }
+  return matching
 }

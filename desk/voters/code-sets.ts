@@ -7,7 +7,10 @@ import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Turns, toHex } from '../../base/index.ts'
 import { exists } from '../../node/home/home.ts'
+import { readText } from '../../office/files.ts'
+import { ROLL_BYTES_MAX } from '../../office/limits.ts'
 import { readRoll } from '../../office/voters/roll.ts'
+import { isRollOf } from '../../office/voters/roll-forms.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 
 /** Digits of a roll's hash in the name of its directory. Paths on Windows must be short. */
@@ -48,12 +51,23 @@ export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
 export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promise<void> {
   return turns.take(async () => {
     if ((await folder.journal.read()).codeSets === undefined) return
-    await switchTo(folder, acceptedHash)
+    await switchTo(folder, (await setOf(folder, acceptedHash)) ?? acceptedHash)
     const { codeSets = {} } = await folder.journal.read()
     for (const hash of Object.keys(codeSets))
       await rm(directoryOf(folder, hash), { recursive: true, force: true })
     await folder.journal.change((before) => ({ ...before, codeSets: undefined }))
   })
+}
+
+/** Finds the set of a roll, which may have been accepted in its other form. */
+async function setOf(folder: ElectionFolder, acceptedHash: string): Promise<string | undefined> {
+  for (const hash of Object.keys((await folder.journal.read()).codeSets ?? {})) {
+    const aside = join(directoryOf(folder, hash), 'roll.json')
+    const roll = (await exists(aside)) ? aside : await folder.roll()
+    const text = roll === undefined ? '' : await readText(roll, ROLL_BYTES_MAX)
+    if (isRollOf(text, hash) && isRollOf(text, acceptedHash)) return hash
+  }
+  return undefined
 }
 
 /** Does nothing if there is no such set. A call that was interrupted can be repeated. */

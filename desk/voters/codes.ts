@@ -1,17 +1,12 @@
 /** Gives each voter a voting code, publishes the list without names, and signs it. */
 
-import { readdir, rm } from 'node:fs/promises'
-import { join } from 'node:path'
-import { createDirectory } from '../../node/file-system.ts'
-import type { Desk } from '../../office/desk.ts'
 import { CREDENTIALS_BYTES_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
 import { html } from '../../office/report/html.ts'
-import { generateCredentials } from '../../office/voters/credentials.ts'
 import { publishRollFile } from '../../office/voters/roll.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
-import type { ElectionFolder, StoredList } from '../folder/election.ts'
+import { versionOf } from '../folder/json-file.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, form, hidden, passphraseField } from '../frame/parts.ts'
 import { workReport } from '../frame/working.ts'
@@ -20,6 +15,7 @@ import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { mayMakeCodes, type Situation, tasksOf } from '../tasks/index.ts'
 import { filesHtml } from './files.ts'
+import { replaceRoll, writeCodes } from './replace.ts'
 
 export const codesPage: Page = {
   path: 'codes',
@@ -51,6 +47,12 @@ function isToDo(situation: Situation): boolean {
   return tasksOf(situation).find(({ id }) => id === 'codes')?.state === 'todo' || mayMakeCodes(situation)
 }
 
+/** Whether the codes were made from an earlier list of voters, as after a replacement that has failed. */
+function areOutdated({ journal, situation }: ElectionVisit): boolean {
+  const list = journal.codeSets?.[situation.files.roll ?? '']
+  return list !== undefined && versionOf(list) !== versionOf(journal.voters)
+}
+
 function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Screen {
   const { texts } = visit
   const { uuid, situation, journal } = election
@@ -77,7 +79,7 @@ ${files}<p><a class="button" href="${back[0]}">${texts.continue}</a></p>`,
 ${form(
   'codes',
   html`${hidden('election', uuid)}${passphraseField(texts, 'registrar', mistakes)}
-${actions(button(situation.files.roll === undefined ? t.make(count) : t.goOn))}`,
+${actions(button(situation.files.roll === undefined || areOutdated(election) ? t.make(count) : t.goOn))}`,
 )}`,
   }
 }
@@ -97,6 +99,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   await work.begin(
     place,
     async (person) => {
+      if (areOutdated(election)) return replaceRoll(visit, election, journal.voters!, person)
       const roll =
         (await folder.roll()) ??
         (await writeCodes(visit, folder, journal.voters!, folder.credentials, person))
@@ -110,31 +113,4 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
     passphrase,
   )
   return { goTo: place }
-}
-
-/**
- * Makes the codes in a new directory, and returns the path of their roll. The directory appears only when it
- * is complete.
- */
-export async function writeCodes(
-  { folder: desk }: Visit,
-  { uuid, path }: ElectionFolder,
-  { file, options }: StoredList,
-  directory: string,
-  person: Desk,
-): Promise<string> {
-  const { page } = await desk.settings.read()
-  for (const name of await readdir(path))
-    if (name.startsWith('credentials.new-')) await rm(join(path, name), { recursive: true })
-  await createDirectory(directory, 'file-exists', (out) =>
-    generateCredentials(
-      {
-        ...options,
-        ...{ voters: join(path, file), election: uuid, out, listOnly: true },
-        ...(page.length > 0 && { page: page.slice(0, 1) }),
-      },
-      { ...person, warn: () => {} },
-    ),
-  )
-  return join(directory, 'roll.json')
 }

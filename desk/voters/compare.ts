@@ -187,7 +187,7 @@ async function exchangeList(
  */
 async function compareAndKeep(
   { town }: Visit,
-  { uuid, folder, journal }: ElectionVisit,
+  { uuid, folder, journal, situation }: ElectionVisit,
   rollBytes: Uint8Array,
   registerBytes: Uint8Array,
   unproven: 'trust' | 'refuse',
@@ -205,7 +205,9 @@ async function compareAndKeep(
     const { roll, standing, people } = await checkRoll(offeredRoll, checking, person)
     if (standing?.isPublished !== true)
       throw new OfficeError('roll-unknown', `this roll is not published for election ${uuid}`)
-    await keepRegister(folder, roll.hash, people)
+    // The register of an exchange is also noted beside the key, where the first one stays.
+    const isExchange = exchangeIn(situation.election!.record.draft.questions) !== undefined
+    await keepRegister(folder, roll.hash, people, unproven === 'refuse' && !standing.accepted && !isExchange)
     await rename(offeredRoll, path)
     return path
   } catch (error) {

@@ -6,8 +6,10 @@ import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../base/index.ts'
 import { exists } from '../../node/home/home.ts'
+import { OfficeError } from '../../office/error.ts'
 import { writeTable } from '../../office/spreadsheet.ts'
-import type { ComparedVoter } from '../../office/voters/compare.ts'
+import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../office/voters/compare.ts'
+import { readRegister } from '../../office/voters/register.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import type { ElectionFolder } from '../folder/election.ts'
 
@@ -16,19 +18,37 @@ export function keptPath({ path }: ElectionFolder, rollHash: Uint8Array): string
   return join(path, `register-${toHex(rollHash)}.csv`)
 }
 
-/** Keeps the register of a roll. The first one stays, so that a later file cannot change whose credential is whose. */
+/**
+ * Keeps the register of a roll. Unless `replaces` is set, the first one stays, and a later file that changes
+ * whose credential is whose is refused.
+ */
 export async function keepRegister(
   folder: ElectionFolder,
   rollHash: Uint8Array,
   voters: readonly ComparedVoter[],
+  replaces = false,
 ): Promise<void> {
   const path = keptPath(folder, rollHash)
-  if (await exists(path)) return
+  if (!replaces && (await exists(path))) return requireSame(path, voters)
   const draft = join(folder.path, 'register-new.csv')
   await rm(draft, { force: true })
   const rows = voters.map(({ name, credential, id = '', email = '' }) => [name, credential, id, email])
   await writeTable(draft, ['name', 'credential', 'number', 'email'], rows, 0o600)
   await rename(draft, path)
+}
+
+async function requireSame(path: string, voters: readonly ComparedVoter[]): Promise<void> {
+  const find = finderOf(voters)
+  const changed = (await readRegister('', path)).filter((kept) => {
+    const now = find(kept)
+    return now !== undefined && now.credential !== toHex(kept.credentialOf())
+  })
+  if (changed.length > 0)
+    throw new OfficeError(
+      'register-unfit',
+      'you have already compared this roll with another register, and the first one stays. ' +
+        `It has other credentials for ${quotedNames(changed.map(labelOf))}`,
+    )
 }
 
 /** Returns the path of the kept register of the accepted roll; undefined if there is none. */

@@ -1,15 +1,18 @@
-/** Replaces a published roll that is not accepted yet by one for a newer list of voters. */
+/** Makes codes, and replaces a published roll that is not accepted yet by one for a newer list of voters. */
+import { readdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
 import { toHex } from '../../base/index.ts'
+import { createDirectory } from '../../node/file-system.ts'
 import type { Desk } from '../../office/desk.ts'
 import { withOffice } from '../../office/offices.ts'
+import { generateCredentials } from '../../office/voters/credentials.ts'
 import { despiteCopies, publishRoll, readRoll, signRollFile } from '../../office/voters/roll.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import type { StoredList } from '../folder/election.ts'
+import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import type { Visit } from '../page.ts'
 import { keepCodes, useCodes } from './code-sets.ts'
-import { writeCodes } from './codes.ts'
 
 /** Makes codes for `voters`, and publishes and signs their roll. An interrupted run starts afresh. */
 export async function replaceRoll(
@@ -34,4 +37,31 @@ export async function replaceRoll(
   } finally {
     town!.forget(uuid)
   }
+}
+
+/**
+ * Makes the codes in a new directory, and returns the path of their roll. The directory appears only when it
+ * is complete.
+ */
+export async function writeCodes(
+  { folder: desk }: Visit,
+  { uuid, path }: ElectionFolder,
+  { file, options }: StoredList,
+  directory: string,
+  person: Desk,
+): Promise<string> {
+  const { page } = await desk.settings.read()
+  for (const name of await readdir(path))
+    if (name.startsWith('credentials.new-')) await rm(join(path, name), { recursive: true })
+  await createDirectory(directory, 'file-exists', (out) =>
+    generateCredentials(
+      {
+        ...options,
+        ...{ voters: join(path, file), election: uuid, out, listOnly: true },
+        ...(page.length > 0 && { page: page.slice(0, 1) }),
+      },
+      { ...person, warn: () => {} },
+    ),
+  )
+  return join(directory, 'roll.json')
 }

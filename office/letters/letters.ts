@@ -6,14 +6,13 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { refuse, toHex, utf8 } from '../../base/index.ts'
+import { refuse, utf8 } from '../../base/index.ts'
 import { type AnyQuestion, exchangeIn } from '../../election/any/index.ts'
 import {
   credentialSecret,
   type FlatRoll,
   isUuid,
   parseRoll,
-  payloadHash,
   placeOnRoll,
   publicCredential,
 } from '../../election/index.ts'
@@ -25,6 +24,7 @@ import * as limits from '../limits.ts'
 import { headingKey } from '../reading/headings.ts'
 import { readStructured } from '../reading/structured.ts'
 import { credentialsIn, type PrivateCredential, readCredentials } from '../voters/credentials-file.ts'
+import { isRollOf } from '../voters/roll-forms.ts'
 import { addressColumns } from './address.ts'
 import { type Field, LATER_FIELDS } from './fields.ts'
 import { type Language, readLanguage, timeWriter } from './language.ts'
@@ -66,7 +66,7 @@ export async function readLetters(
   const { acceptedRoll, ...content } = await readContent(options, Object.keys(voters[0]?.columns ?? {}))
   const rollFile = join(directory, 'roll.json')
   const roll = await readAs(rollFile, limits.ROLL_BYTES_MAX, (text) => {
-    if (acceptedRoll !== undefined && acceptedRoll !== toHex(payloadHash(text.trimEnd())))
+    if (acceptedRoll !== undefined && !isRollOf(text, acceptedRoll))
       return refuse(
         'roll-differs',
         `the election has accepted another roll, so none of these credentials can vote. Print the letters from the directory whose roll.json was published`,

@@ -68,6 +68,10 @@ type Meaning<T> =
 /** A row of the list, with its text and its meaning. */
 export type PaperRow<T> = { readonly line: number; readonly written: Person } & Meaning<T>
 
+/** A row can name what all voters share. After so many looks at people, rows that fit many stay in doubt. */
+const LOOKS_MAX = 10_000_000
+const FEW_PEOPLE = 30
+
 /**
  * Looks up all rows of a list, in their order. Titles, headings and sums that name no voter are left out. With
  * `isWhole`, the electorate has every voter, so a name that one voter has is clear also beside an unknown number.
@@ -78,10 +82,15 @@ export function matchPaperList<T extends Enrolled>(
   isWhole = false,
 ): readonly PaperRow<T>[] {
   const index = indexOf(electorate)
+  let left = LOOKS_MAX
+  const mayLook = (people: number): boolean => {
+    if (people > FEW_PEOPLE) left -= people
+    return people <= FEW_PEOPLE || left >= 0
+  }
   const rows = list.voters.map((written, i) => ({
     line: list.lines[i]!,
     written,
-    ...meaningOf(written, index, isWhole),
+    ...meaningOf(written, index, isWhole, mayLook),
   }))
   const found = new Set(rows.flatMap((row) => ('voter' in row && !row.isRenamed ? [row.voter] : [])))
   const isLost = ({ voter }: Candidate<T>): boolean => voter !== undefined && !found.has(voter)
@@ -149,30 +158,43 @@ function keysOf(texts: readonly (string | undefined)[]): readonly string[] {
   return texts.map((text = '') => nameKey(text)).filter((key) => key !== '')
 }
 
+const members = new WeakMap<readonly unknown[], ReadonlySet<unknown>>()
+
+/** Like `includes`, but goes through a large group only once. */
+function has<T>(group: readonly T[], one: T): boolean {
+  if (group.length <= FEW_PEOPLE) return group.includes(one)
+  if (!members.has(group)) members.set(group, new Set(group))
+  return members.get(group)!.has(one)
+}
+
 function meaningOf<T>(
   { name, id = '', email = '', others = [] }: Voter,
   index: Index<T>,
   isWhole: boolean,
+  mayLook: (people: number) => boolean,
 ): Meaning<T> {
   const named = [index.byAny(name), index.byCell(name)].find((group) => group.length > 0)
   const owners = [index.byAny(id), index.byAny(email)].filter((group) => group.length > 0)
   const group = named ?? owners.find(({ length }) => length === 1) ?? owners[0]
   if (group === undefined) return { doubt: 'unknown' }
-  const allows = (own: readonly string[], text: string): boolean =>
-    text === '' || own.length === 0 || own.includes(nameKey(text))
-  const possible = group.filter(
-    (one) => allows(one.ids, id) && allows(one.emails, email) && owners.every((all) => all.includes(one)),
+  const [fewest, ...larger] = [group, ...owners].sort((a, b) => a.length - b.length)
+  if (!mayLook(fewest!.length)) return { doubt: 'several' }
+  const [idKey, emailKey] = [id, email].map((text) => (text === '' ? undefined : nameKey(text)))
+  const allows = (own: readonly string[], key: string | undefined): boolean =>
+    key === undefined || own.length === 0 || own.includes(key)
+  const possible = fewest!.filter(
+    (one) => allows(one.ids, idKey) && allows(one.emails, emailKey) && larger.every((all) => has(all, one)),
   )
   if (group.length === 1 && possible.length === 0) {
     const { voter } = group[0]!
     if (isWhole && owners.length === 0 && voter !== undefined) return { voter, isRenamed: false }
-    const owner = owners.find((all) => !all.includes(group[0]!))?.[0]?.person
+    const owner = owners.find((all) => !has(all, group[0]!))?.[0]?.person
     return { doubt: 'differs', ...(owner && { owner }) }
   }
   // Among people of one name, a cell must point to the voter. It is not enough that none contradicts.
-  const told = keysOf([id, email, ...others])
+  const told = new Set(keysOf([id, email, ...others]))
   const isTold = ({ ids, emails, cells }: Candidate<T>): boolean =>
-    [...ids, ...emails, ...cells].some((key) => told.includes(key))
+    [ids, emails, cells].some((keys) => keys.some((key) => told.has(key)))
   const isClear = group.length === 1 || (owners.length > 0 && possible.length === 1)
   const [only, second] = isClear ? possible : possible.filter(isTold)
   if (only === undefined || second !== undefined) return { doubt: 'several' }

@@ -105,7 +105,7 @@ export async function compareWithList(
   const proofs = read.map((one) => one.proven())
   for (const [i, { people }] of read.entries())
     if (registers.includes(people))
-      requireOwnRoll(roll, uuid, proofs[i], people.length, exchange === undefined)
+      requireOwnRoll(roll, uuid, proofs[i], people.length, !exchange && !record?.roll)
   const people = found.voters
   const holders = exchange && {
     uuid,
@@ -134,22 +134,22 @@ export async function compareWithList(
 }
 
 /**
- * Fails if a sealed register was made for another election, or for the same credentials in the other form. A
- * copy with weights of 1 has another hash, so the maker of the codes would not find its roll accepted.
+ * Fails if a sealed register was made for another election, or for the same credentials in the other form.
+ * Once a roll is accepted, its form no longer matters.
  */
 function requireOwnRoll(
   { file, entries, isWeighted }: ComparedRoll,
   uuid: string,
   sealed: Partial<SealedFor> | undefined,
   lines: number,
-  mayHaveWeights: boolean,
+  comparesForm: boolean,
 ): void {
   if (uuid !== '' && (sealed?.uuid ?? uuid) !== uuid)
     throw new OfficeError(
       'register-unfit',
       `the register was made for election ${sealed?.uuid}, so its codes cannot vote in ${uuid}. Ask for new codes`,
     )
-  if (mayHaveWeights && lines === entries.length && (sealed?.isWeighted ?? isWeighted) !== isWeighted)
+  if (comparesForm && lines === entries.length && (sealed?.isWeighted ?? isWeighted) !== isWeighted)
     throw new OfficeError(
       'register-unfit',
       `${file} is a changed copy of the roll that the register was made for. ` +

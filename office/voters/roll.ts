@@ -5,7 +5,12 @@
 import { equalBytes, toHex } from '../../base/index.ts'
 import { type Custody, custodyOf } from '../../client/index.ts'
 import { exchangeIn } from '../../election/any/index.ts'
-import { parsePublicCredentials, payloadHash, type RollEntry } from '../../election/index.ts'
+import {
+  parsePublicCredentials,
+  payloadHash,
+  publicCredentialsJson,
+  type RollEntry,
+} from '../../election/index.ts'
 import {
   type ElectionRecord,
   MAX_TOTAL_WEIGHT,
@@ -28,6 +33,7 @@ import { showBeforeSigning } from '../records/custody.ts'
 import { warnOfDescriptions } from '../records/poll-text.ts'
 import { tiesText } from '../records/ties.ts'
 import { lookUntil, send } from '../transact.ts'
+import { isRollOf } from './roll-forms.ts'
 import {
   type Comparison,
   compareWithList,
@@ -85,6 +91,13 @@ export async function readRoll(file: string): Promise<RollFile> {
   return { entries, isWeighted: weighted, hash: payloadHash(json) }
 }
 
+/** Returns a roll in the form in which the election has accepted it, if that has the same voters. */
+function asAccepted(roll: RollFile, { roll: accepted }: ElectionRecord): RollFile {
+  if (accepted === undefined || accepted.isWeighted === roll.isWeighted) return roll
+  const isSame = isRollOf(publicCredentialsJson(roll.entries, roll.isWeighted), toHex(accepted.hash))
+  return isSame ? { ...roll, isWeighted: accepted.isWeighted, hash: accepted.hash } : roll
+}
+
 /** Warns if the voters' weights can reveal votes, and returns the figures. */
 export function warnOfWeights(
   voters: readonly { readonly weight: bigint }[],
@@ -138,12 +151,13 @@ export async function signRollFile(
   options: SigningOptions,
   desk: Desk,
 ): Promise<SignedRoll> {
-  const roll = await readRoll(file)
+  const own = await readRoll(file)
   return withOffice('registrar', options, desk, async (connection, registrar) => {
     const record = await lookUntil(
       async () => orFail(await connection.client.election(uuid)).record,
-      (read) => read.phase === 'abandoned' || read.roll !== undefined || standingOf(read, roll) !== undefined,
+      (read) => read.phase === 'abandoned' || read.roll !== undefined || standingOf(read, own) !== undefined,
     )
+    const roll = asAccepted(own, record)
     if (record.phase === 'abandoned')
       throw new OfficeError(
         'refused',
@@ -345,7 +359,7 @@ export interface CheckedRoll extends Comparison {
  */
 export async function checkRoll(file: string, options: RollCheckOptions, desk: Desk): Promise<CheckedRoll> {
   const { election: uuid } = options
-  const roll = await readRoll(file)
+  let roll = await readRoll(file)
   const weights = warnOfWeights(roll.entries, desk)
   const given = await withList(options, desk)
   const compare = (place?: RollPlace): Promise<Comparison> =>
@@ -354,6 +368,7 @@ export async function checkRoll(file: string, options: RollCheckOptions, desk: D
   return withNetwork(options, desk, async ({ client }) => {
     const read = orFail(await client.election(uuid))
     const { record } = read
+    roll = asAccepted(roll, record)
     const genesis = orFail(await client.genesis())
     const standing = standingOf(record, roll)
     if (record.roll !== undefined && standing?.accepted !== true)

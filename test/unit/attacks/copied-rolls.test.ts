@@ -5,7 +5,9 @@ import { join } from 'node:path'
 import { toHex } from '../../../base/index.ts'
 import { splitRoll, type Transaction, withStep } from '../../../ledger/index.ts'
 import type { Stepped } from '../../../ledger/steps.ts'
+import { readLetters } from '../../../office/letters/letters.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
+import { withChainCommands } from '../../support/chain-commands.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk.ts'
 import {
   aDraft,
@@ -160,6 +162,38 @@ describe("a registrar that publishes a copy of another one's roll", () => {
   })
 })
 
+describe('a registrar that has a copy with weights of 1 accepted', () => {
+  it("leaves the author's desk with its codes and letters, also after a correction", async () => {
+    const chunks: Transaction[] = []
+    const sent = (batch: readonly Transaction[]): void => void chunks.push(...batch)
+    await atADesk(
+      async ({ chain, browser, folder }) => {
+        await correctTheRoll(chain, browser)
+        const { entries } = chunks.find((one) => one.kind === 'rollChunk')!
+        const [twin] = splitRoll(uuid, keyOf(CHEAT), entries, true)
+        cheatSends(chain, twin!)
+        cheatSigns(chain, twin!.rollHash)
+        const registrar = keyOf('registrar 1')
+        const body = { kind: 'rollSignature', uuid, registrar, rollHash: twin!.rollHash } as const
+        extend(chain, [signed(chain.networkId, withStep(recordOf(chain, uuid), body), 'registrar 1')])
+        await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
+        assert.match((await browser.open(`election?election=${uuid}`)).text, /href="[^"]*letters\?/)
+        const directory = join(folder, 'elections', uuid, 'credentials')
+        const roll = join(directory, 'roll.json')
+        assert.deepEqual((await readRoll(roll)).entries, entries)
+        await withChainCommands(chain, async ({ run, write }) => {
+          const draft = write('show.json', (await run('election', 'show', uuid, '--json')).stdout)
+          await readLetters(directory, { draft, where: 'here', language: 'en' })
+          const list = ['--voters', write('list.csv', 'name\nAda\nBen\nCy\n')]
+          const given = ['--election', uuid, ...list, '--register', join(directory, 'register.csv')]
+          assert.doesNotMatch((await run('roll', 'check', roll, ...given)).stderr, /error/)
+        })
+      },
+      { protocolVersion: 4, sent },
+    )
+  })
+})
+
 describe('a registrar that signs a roll so that its author cannot replace it', () => {
   it("does not keep the author's desk from taking the corrected list", async () => {
     await atADesk(
@@ -174,6 +208,8 @@ describe('a registrar that signs a roll so that its author cannot replace it', (
         })
         const journal = JSON.parse(await readFile(join(folder, 'elections', uuid, 'journal.json'), 'utf8'))
         assert.equal(journal.voters.voters, 4)
+        await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
+        assert.equal(recordOf(chain, uuid).roll, undefined, 'the desk has signed the codes of the old list')
         assert.equal(journal.codeSets[toHex(recordOf(chain, uuid).rolls[0]!.hash)].voters, 3)
       },
       { protocolVersion: 4 },

@@ -2,6 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { toHex } from '../../../base/index.ts'
+import type { ElectionFolder } from '../../../desk/folder/election.ts'
+import { keepRegister } from '../../../desk/voters/kept-register.ts'
 import {
   createCredential,
   createEnrolment,
@@ -9,6 +12,7 @@ import {
   enrolmentTexts,
   publicCredentialsJson,
 } from '../../../election/index.ts'
+import { readLetters } from '../../../enrolment/letters.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { generateCredentials } from '../../../office/voters/credentials.ts'
 import { checkRoll, readRoll } from '../../../office/voters/roll.ts'
@@ -100,6 +104,29 @@ describe('a registrar without the codes', () => {
         const moved = await run('roll', 'check', files.roll, '--election', other.uuid, ...given)
         assert.match(moved.stderr, /error: .*its codes cannot vote in AnotherVote27x/)
       })
+    }))
+
+  it('cannot have a desk ignore a register that differs from the kept one', () =>
+    inTemporaryDirectory(async (path) => {
+      const [folder, hash] = [{ path } as ElectionFolder, new Uint8Array(32)]
+      const people = (await readRoll((await made(path)).roll)).entries.map(({ credential }) =>
+        toHex(credential),
+      )
+      const named = (...names: string[]) =>
+        names.map((name, i) => ({ name, weight: 1n, credential: people[i]! }))
+      await keepRegister(folder, hash, named('Ben', 'Ada'))
+      await keepRegister(folder, hash, named('Ben', 'Ada'))
+      await assert.rejects(keepRegister(folder, hash, named('Ada', 'Ben')), /the first one stays/)
+      await keepRegister(folder, hash, named('Ada', 'Ben'), true)
+      await keepRegister(folder, hash, named('Ada', 'Ben'))
+    }))
+
+  it('cannot add the letters of another election to the log-ins', () =>
+    inTemporaryDirectory(async (folder) => {
+      await made(folder)
+      const people = { all: [] } as unknown as Parameters<typeof readLetters>[2]
+      const read = readLetters([join(folder, 'made')], new Map([['AnotherVote27x', []]]), people, new Map())
+      await assert.rejects(read, /its codes cannot vote in AnotherVote27x/)
     }))
 
   it('cannot give the commands an invented register or renamed entries without a warning', () =>

@@ -1,0 +1,25 @@
+/** A polling station's list whose rows name what all voters have in common. */
+import { strict as assert } from 'node:assert'
+import { utf8 } from '../../../base/index.ts'
+import { orFail } from '../../../office/error.ts'
+import { electorateOf, matchPaperList } from '../../../office/voters/paper-list.ts'
+import { readVoterList } from '../../../office/voters/voter-list.ts'
+
+describe('a paper list whose rows fit all voters', () => {
+  it('is read without comparing all pairs, and still strikes off a clear row', () => {
+    const voters = Array.from({ length: 10_000 }, (_, i) => ({
+      name: `Voter ${i}`,
+      id: `${i}`,
+      others: ['Athens'],
+      weight: 1n,
+    }))
+    const list = orFail(readVoterList(utf8('name\nVoter 7\n')))
+    const crowd = voters.map(() => ({ name: 'Athens', id: 'none', weight: 1n }))
+    const hostile = { ...list, voters: [...crowd, ...list.voters], lines: [...crowd.map(() => 1), 2] }
+    const rows = matchPaperList(hostile, electorateOf(voters, voters))
+    assert.deepEqual(
+      rows.flatMap((row) => ('voter' in row ? [row.voter.name] : [])),
+      ['Voter 7'],
+    )
+  })
+})

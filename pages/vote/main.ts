@@ -61,15 +61,17 @@ const visit: Visit = createVisit({
   ownBallots: openOwnBallots(),
   enrolments: {
     open: async (election, exchange) => {
-      const isExchanged =
-        exchange !== undefined ||
-        (await hasExchange(election, async (uuid) => (await visit.voter()).exchanges?.(uuid) ?? []))
+      const isExchanged = await hasExchange(
+        election,
+        async (uuid) => (await visit.voter()).exchanges?.(uuid) ?? [],
+        exchange,
+      )
       if (!isExchanged && !needsEnrolment(site, election)) return undefined
       const { openEnrolment } = await loadedEnrolment()
       return openEnrolment(visit, election, {
         addresses: site?.enrolment ?? [],
         hasExchange: isExchanged,
-        exchange,
+        exchange: isExchanged ? exchange : undefined,
       })
     },
     hasDesks: site?.enrolment !== undefined,

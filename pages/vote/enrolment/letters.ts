@@ -48,15 +48,29 @@ function kindOf({ phase }: Exchange): 'early' | 'open' | 'over' {
 export async function prepareLetter(state: State, code: string): Promise<PreparedExchange> {
   const { visit, letters } = state
   const client = await clientOf(visit)
-  let failure: unknown
+  const failures: unknown[] = []
   for (const election of letters !== undefined && 'exchanges' in letters ? letters.exchanges : [])
     try {
       return await client.prepareExchange({ election, credential: code })
     } catch (error) {
-      // The letters of voters with another number of votes belong to another exchange.
-      if (failure === undefined || codeOf(error) !== 'unknown-credential') failure = error
+      failures.push(error)
     }
-  throw failure ?? new PageError('not-open', 'there is no exchange for letters')
+  // The exchanges of other groups do not know the code, or are not open. That must not hide another reason.
+  throw (
+    failures.find((error) => !['unknown-credential', 'not-open'].includes(codeOf(error) ?? '')) ??
+    failures.find((error) => codeOf(error) === 'not-open') ??
+    failures[0] ??
+    new PageError('not-open', 'there is no exchange for letters')
+  )
+}
+
+/** Returns when the letters of an abandoned exchange can be exchanged, if that is still to come. */
+export function reserveOpening(exchanges: readonly Exchange[]): number | undefined {
+  const times = (phase: Exchange['phase']): readonly number[] =>
+    exchanges.filter((one) => one.phase === phase).map(({ opensAt }) => opensAt)
+  const first = Math.min(...times('abandoned'))
+  const passed = Math.max(first, ...times('open'))
+  return exchanges.find((one) => kindOf(one) === 'early' && one.opensAt > passed)?.opensAt
 }
 
 /** Stores the key, then hands it in. If that fails, it can be repeated with the same key. */

@@ -18,12 +18,16 @@ export function needsEnrolment(site: Pick<Site, 'enrolment'> | undefined, electi
   return (site?.enrolment !== undefined && isBeforeEnd) || hasKey(election.uuid)
 }
 
-/** Whether voters with letters must exchange them before the election. Only asks about elections that have not opened. */
+/**
+ * Whether voters with letters must exchange them before the election. Once it has opened, only asks if a link has
+ * `named` an exchange. The link alone proves nothing: any administrator can draft one that names this election.
+ */
 export async function hasExchange(
   { phase, uuid }: Pick<Election, 'phase' | 'uuid'>,
   exchangesOf: (uuid: string) => Promise<readonly Election[]>,
+  named?: string,
 ): Promise<boolean> {
-  if (phase !== 'draft' && phase !== 'frozen') return false
+  if (named === undefined && phase !== 'draft' && phase !== 'frozen') return false
   return (await exchangesOf(uuid)).length > 0
 }
 

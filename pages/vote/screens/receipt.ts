@@ -50,6 +50,7 @@ export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
     },
   })
   pasted.value = memory.receipt ?? ''
+  const hint = memory.isFromLink ? texts.codeFromLink : texts.codeHint
   const body = [
     text !== undefined &&
       wrong !== undefined &&
@@ -72,7 +73,7 @@ export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
     part(
       texts.checkNow,
       () => checkCode(visit, memory.typed),
-      ...codeField(visit, codeLabel(visit, { class: 'field' }), texts.codeHint, mistakeAt('code')),
+      ...codeField(visit, codeLabel(visit, { class: 'field' }), hint, mistakeAt('code')),
     ),
   ]
   const title = wrong === undefined ? texts.checkBallot : visit.common().errorTitle(texts.checkBallot)

@@ -124,6 +124,7 @@ function openState(visit: Visit, until: string): readonly Child[] {
     visit.go({ name: 'code' })
   }
   return [
+    hasOtherLink(visit) && keyInstead(visit),
     ...(own === undefined ? unclaimedPanels(visit) : ownPanels(visit, own)),
     visit.memory.isInterrupted === true &&
       ownBallot(visit)?.sent === undefined &&
@@ -157,6 +158,17 @@ function hasOtherLink({ election, enrolment, memory }: Visit): boolean {
   if (election?.phase !== 'open' || !memory.isFromLink) return false
   const key = enrolment?.voting().code
   return key !== undefined && plainCode(key) !== plainCode(memory.typed)
+}
+
+/** Anybody can make a link, so it must not hide the key. */
+function keyInstead(visit: Visit): HTMLElement {
+  const { otherLink, useKey } = visit.texts()
+  const forgetLink = (): Promise<void> => {
+    visit.memory = emptyMemory()
+    visit.owner = undefined
+    return visit.begin(electionOf(visit).uuid)
+  }
+  return panel(element('p', {}, otherLink), element('p', {}, button(useKey, forgetLink, { id: 'own-key' })))
 }
 
 /** What became of the ballots that this voter cast on this device. */

@@ -49,7 +49,17 @@ export const TEXTS: Texts = {
   code: 'Ihr Zugangscode',
   codeHint:
     'Er steht in Ihrem Brief und sieht aus wie XXXXX-XXXXXX-XXXXX-XXXXXX. Groß- und Kleinbuchstaben sind verschieden.',
-  codeFromLink: 'Der Code aus Ihrem Brief ist schon eingetragen.',
+  codeFromLink:
+    'Der Link hat diesen Code eingetragen. ' +
+    'Prüfen Sie, ob es der aus Ihrem eigenen Brief oder Ihres gespeicherten Schlüssels ist. ' +
+    'Mit einem anderen Code ist es nicht Ihre Stimme.',
+  otherLink:
+    'Dieses Gerät hat einen Schlüssel für diese Abstimmung, aber der Link hat einen anderen Zugangscode. ' +
+    'Jeder kann Ihnen einen Link schicken. Wenn der Schlüssel Ihnen gehört, stimmen Sie damit ab.',
+  useKey: 'Den Schlüssel auf diesem Gerät verwenden',
+  notExchangeable: 'Dieser Code lässt sich jetzt nicht eintauschen. Vergleichen Sie ihn mit Ihrem Brief.',
+  ifSameCall: 'Wenn er gleich ist, rufen Sie die zuständige Stelle an.',
+  ifSameLater: (time) => `Wenn er gleich ist, tauschen Sie ihn hier ein ab ${time}.`,
   checkingCode: 'Ihr Zugangscode wird geprüft.',
   mistakes: 'Bitte berichtigen Sie das',
   slip: (slip, expected) => {

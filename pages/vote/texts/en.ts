@@ -46,7 +46,15 @@ export const TEXTS = {
   code: 'Your voting code',
   codeHint:
     'It is in your letter and looks like XXXXX-XXXXXX-XXXXX-XXXXXX. Capital and small letters differ.',
-  codeFromLink: 'The code from your letter is filled in.',
+  codeFromLink: ('The link has filled in this code. ' +
+    'Check that it is the one in your own letter or on your saved key. ' +
+    'With another code, the vote is not yours.') as string,
+  otherLink: ('This device has a key for this vote, but the link has another voting code. ' +
+    'Anybody can send you a link. If the key is yours, vote with the key.') as string,
+  useKey: 'Use the key on this device',
+  notExchangeable: 'This code cannot be exchanged now. Compare it with your letter.',
+  ifSameCall: 'If it is the same, call the office.',
+  ifSameLater: (time: string) => `If it is the same, come back and exchange it from ${time}.`,
   checkingCode: 'Your voting code is being checked.',
   mistakes: 'Please correct this',
   /** `expected` is the length of a code. */

@@ -48,7 +48,17 @@ export const TEXTS: Texts = {
   code: 'Su código de votación',
   codeHint:
     'Está en su carta y se parece a XXXXX-XXXXXX-XXXXX-XXXXXX. Las mayúsculas y las minúsculas son distintas.',
-  codeFromLink: 'El código de su carta ya está escrito.',
+  codeFromLink:
+    'El enlace ha escrito este código. ' +
+    'Compruebe que es el de su propia carta o el de su clave guardada. ' +
+    'Con otro código, el voto no es el suyo.',
+  otherLink:
+    'Este dispositivo tiene una clave para esta votación, pero el enlace tiene otro código de votación. ' +
+    'Cualquiera puede enviarle un enlace. Si la clave es suya, vote con ella.',
+  useKey: 'Usar la clave de este dispositivo',
+  notExchangeable: 'Este código no se puede cambiar ahora. Compárelo con su carta.',
+  ifSameCall: 'Si es el mismo, llame a la oficina.',
+  ifSameLater: (time) => `Si es el mismo, vuelva para cambiarlo a partir del ${time}.`,
   checkingCode: 'Se está comprobando su código de votación.',
   mistakes: 'Corrija esto, por favor',
   slip: (slip, expected) => {

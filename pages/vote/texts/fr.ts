@@ -49,7 +49,17 @@ export const TEXTS: Texts = {
   code: 'Votre code de vote',
   codeHint:
     'Il est dans votre lettre et ressemble à XXXXX-XXXXXX-XXXXX-XXXXXX. Les majuscules et les minuscules sont différentes.',
-  codeFromLink: 'Le code de votre lettre est déjà inscrit.',
+  codeFromLink:
+    'Le lien a inscrit ce code. ' +
+    'Vérifiez que c’est celui de votre propre lettre ou de votre clé enregistrée. ' +
+    'Avec un autre code, ce vote n’est pas le vôtre.',
+  otherLink:
+    'Cet appareil a une clé pour ce vote, mais le lien contient un autre code de vote. ' +
+    'N’importe qui peut vous envoyer un lien. Si la clé est la vôtre, votez avec elle.',
+  useKey: 'Utiliser la clé de cet appareil',
+  notExchangeable: 'Ce code ne peut pas être échangé maintenant. Comparez-le avec votre lettre.',
+  ifSameCall: 'S’il est identique, appelez le service.',
+  ifSameLater: (time) => `S’il est identique, revenez l’échanger à partir du ${time}.`,
   checkingCode: 'Votre code de vote est en cours de vérification.',
   mistakes: 'À corriger',
   slip: (slip, expected) => {

@@ -45,7 +45,17 @@ export const TEXTS: Texts = {
 
   code: '投票コード',
   codeHint: '手紙に書かれている XXXXX-XXXXXX-XXXXX-XXXXXX の形の文字です。大文字と小文字は区別されます。',
-  codeFromLink: '手紙のコードが入力されています。',
+  codeFromLink:
+    'このコードはリンクから入力されました。' +
+    'ご自身の手紙、または保存した鍵のコードと同じか確かめてください。' +
+    '別のコードでは、あなたの票になりません。',
+  otherLink:
+    'この端末にはこの投票の鍵がありますが、リンクには別の投票コードが入っています。' +
+    'リンクは誰でも送れます。ご自身の鍵であれば、その鍵で投票してください。',
+  useKey: 'この端末の鍵を使う',
+  notExchangeable: 'このコードは今は引き換えられません。手紙と比べてください。',
+  ifSameCall: '同じ場合は、担当窓口に電話してください。',
+  ifSameLater: (time) => `同じ場合は、${time} 以降にもう一度引き換えてください。`,
   checkingCode: '投票コードを確認しています。',
   mistakes: '次の点を直してください',
   slip: (slip, expected) => {

@@ -106,7 +106,7 @@ async function exchanged(page: Page, letter: string): Promise<Page> {
   await page.getByText('Exchange your letter until').waitFor()
   await assertTree(page, 'letter-open')
   await page.getByRole('button', { name: 'Exchange my letter' }).click()
-  await page.getByText('The code from your letter is filled in.').waitFor()
+  await page.getByText('The link has filled in this code.').waitFor()
   await page.getByRole('button', { name: 'Exchange my letter' }).click()
   await atHeading(page, 'You are enrolled')
   await assertTree(page, 'letter-exchanged')

@@ -7,8 +7,8 @@ import { codeField, codeLabel } from '../../screens/code.ts'
 import { custodyPlace } from '../../screens/custody.ts'
 import { CODE_LENGTH, slipIn } from '../../typing.ts'
 import { emptyMemory } from '../../visit.ts'
-import { exchangeLetter, lookAtLetters, prepareLetter } from '../letters.ts'
-import { news, type State } from '../state.ts'
+import { exchangeLetter, lookAtLetters, prepareLetter, reserveOpening } from '../letters.ts'
+import { clientOf, news, type State } from '../state.ts'
 
 const FIELD = 'code'
 
@@ -111,10 +111,23 @@ async function exchange(state: State): Promise<void> {
     }
     await finish()
   } catch (error) {
-    if (visit.step !== step) return
-    refuse(() =>
-      codeOf(error) === 'unknown-credential' ? visit.texts().notOnRoll : errorText(error, visit.common()),
-    )
+    const mistake = await mistakeOf(state, error).catch((next: unknown) => mistakeOf(state, next))
+    if (visit.step === step) refuse(mistake)
+  }
+}
+
+/**
+ * Says why a code was not taken. It may be a stranger's, from a link, and an exchange that is not open may have
+ * no roll to look it up. So a later date holds only for a code that is the one in the voter's letter.
+ */
+export async function mistakeOf({ visit, election }: State, error: unknown): Promise<() => string> {
+  if (codeOf(error) === 'unknown-credential') return () => visit.texts().notOnRoll
+  if (codeOf(error) !== 'not-open') return () => errorText(error, visit.common())
+  const later = reserveOpening(await (await clientOf(visit)).exchanges(election.uuid))
+  return () => {
+    const { notExchangeable, ifSameCall, ifSameLater } = visit.texts()
+    const advice = later === undefined ? ifSameCall : ifSameLater(writeTime(visit.language(), later))
+    return `${notExchangeable} ${advice}`
   }
 }
 

@@ -17,6 +17,8 @@ export function logInScreen(state: State, arrival: Arrival): Screen {
   const { code, message, token } = arrival
   // A desk can send any code, such as that of a later release, or `constructor`.
   const isKnown = Object.hasOwn(texts.refusals, code)
+  // It comes from the address, so it must not carry a stranger's sentence or telephone number.
+  const name = /^[a-z-]{1,24}$/.test(code) ? code : 'unknown'
   const contact = keyOf(state)?.contact
   return {
     title: code === 'unconfirmed' ? texts.unfinished : texts.refused,
@@ -31,7 +33,7 @@ export function logInScreen(state: State, arrival: Arrival): Screen {
           class: token === undefined ? false : 'plain',
         }),
       ),
-      errorDetails(new Error(`${code}: ${message}`), visit.common()),
+      errorDetails(new Error(`${name}: ${message}`), visit.common()),
     ],
   }
 }

@@ -1,7 +1,7 @@
 /** The start of an election whose voters log in: whether they can enrol, whether they have, and whether they are on the roll. */
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
-import { errorDetails, errorText } from '../../../parts/problem.ts'
+import { codeOf, errorDetails, errorText } from '../../../parts/problem.ts'
 import { writeTime } from '../../../parts/times.ts'
 import { custodyPlace } from '../../screens/custody.ts'
 import { emptyMemory } from '../../visit.ts'
@@ -35,7 +35,7 @@ export function startOf(state: State): readonly Child[] | undefined {
       if (state.letters === undefined || (exchange === undefined && desks.kind !== 'none'))
         return enrolling(state)
       // Anybody can make the link of a letter, so it must not hide the log-in.
-      return [...lettersOf(state), ...(mayLogIn(desks) ? (ofDesks(state) ?? []) : [])]
+      return [...lettersOf(state), ...(mayLogIn(state) ? (ofDesks(state) ?? []) : [])]
     case 'frozen':
       return isEnrolled(key) ? onRoll(state, key) : withoutKey(state)
     case 'open':
@@ -46,8 +46,11 @@ export function startOf(state: State): readonly Child[] | undefined {
   }
 }
 
-function mayLogIn(desks: Desks): boolean {
-  return desks.kind === 'there' && Date.now() < desks.notice.closesAt
+/** Whether a log-in is possible now or later. A desk can still be open when the network takes no more entries. */
+function mayLogIn({ desks, prepared, failure }: State): boolean {
+  if (desks.kind !== 'there') return false
+  if (!isOpen(desks.notice)) return Date.now() < desks.notice.opensAt
+  return prepared !== undefined || (failure !== undefined && codeOf(failure) !== 'not-enrolling')
 }
 
 /** The page cannot know whose earlier key it is, so it asks. */

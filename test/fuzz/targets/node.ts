@@ -27,6 +27,7 @@ import { readTemplate } from '../../../office/letters/template.ts'
 import { readPaperCount } from '../../../office/records/paper-count.ts'
 import { readCredentials } from '../../../office/voters/credentials-file.ts'
 import { enrolmentLine, readEnrolments } from '../../../office/voters/enrolments-file.ts'
+import { openSeal, sealCell } from '../../../office/voters/seal.ts'
 import { parseHttpListen } from '../../../web/index.ts'
 import { anInstitution, anOffice } from '../../support/founders.ts'
 import {
@@ -52,6 +53,8 @@ const withoutNewline = (file: Uint8Array): Uint8Array => file.subarray(0, -1)
 const CREDENTIALS = [1, 2].map((i) => createCredential(seededRandom(`fuzz credential ${i}`)))
 
 const ENROLMENT = createEnrolment('aaaaaaaaaaaaaa', 'Bo, sen.', CREDENTIALS[0]!, seededRandom('enrolment'))
+
+const SEALED_LINES = [{ credential: ENROLMENT.credential, owner: 'Bo' }]
 
 const MANIFEST: BackupManifest = {
   version: 1,
@@ -319,6 +322,15 @@ export function commandFiles(): readonly Target[] {
         ],
       },
       (text) => readEnrolments(utf8(text)),
+    ),
+    ofText(
+      {
+        name: 'seal of a register',
+        covers: 'office/voters/seal.ts openSeal',
+        form: 'text',
+        samples: [sealCell({ uuid: 'aaaaaaaaaaaaaa', isWeighted: false, lines: SEALED_LINES }, CREDENTIALS)],
+      },
+      (text) => openSeal(SEALED_LINES, text),
     ),
     ofText(
       {

@@ -113,11 +113,12 @@ export function standingEntries(entries: readonly Found[], desks: number): Stand
 }
 
 /**
- * Returns those of `holders` that use a key of another person, each with a note that names both.
+ * Returns those of `holders` that list a key of another person, each with a note that names both.
  *
  * Every entry claims all tickets that it lists, even if the entry does not count. That includes those for
  * other numbers of votes, because all tickets of a device lead to one key. If the entry with the best claim
- * does not count, the key gets on no roll.
+ * does not count, the key gets on no roll. A holder needs the best claim to all its tickets: otherwise two
+ * exchanges could give one key, which would show whose key it is.
  */
 export function sharedKeys(
   holders: readonly Found[],
@@ -130,7 +131,7 @@ export function sharedKeys(
       owners.set(ticket, ownersOf(ticket, copies, desks))
   const shared = new Map<Found, ConflictFault>()
   for (const holder of holders) {
-    const other = countingIn(holder)
+    const other = holder.listed
       .flatMap((ticket) => owners.get(ticket) ?? [])
       .find((person) => person !== holder.person)
     if (other === undefined) continue

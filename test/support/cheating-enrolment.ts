@@ -1,6 +1,7 @@
 /**
- * Plays an enrolment with two real desks and a third one that cheats. Ada and Ben log in at honest desks. Eve
- * and Max help the third desk, which sees every entry and always confirms it.
+ * Plays an enrolment with two real desks and a third one that cheats. Ada and Ben are honest. Eve and Max
+ * help the third desk, which sees every entry and always confirms it. If a voter logs in at that desk, it can
+ * also have an earlier token for the voter's nonce, and further log-ins in the voter's name.
  */
 import { join } from 'node:path'
 import { decodeJwt } from 'jose'
@@ -39,7 +40,7 @@ export type Step =
   | Cheat
 
 export interface Cheat {
-  readonly does: 'replay' | 'own' | 'same-nonce' | 'other-nonce' | 'half-copied'
+  readonly does: 'replay' | 'own' | 'same-nonce' | 'other-nonce' | 'half-copied' | 'earlier-token'
   readonly name: string
   readonly source: number
   readonly isStripped: boolean
@@ -48,6 +49,8 @@ export interface Cheat {
 
 export interface Plan {
   readonly hasExchange: boolean
+  /** Whether devices use both groups of weight 1, and their reserves. */
+  readonly hasReserves?: boolean
   readonly steps: readonly Step[]
   /** The third desk's file for the clerks who sign. */
   readonly file: readonly Line[]
@@ -77,6 +80,8 @@ export interface Outcome {
   readonly list: ReadonlyMap<string, number>
   readonly tries: readonly Try[]
   readonly roll: readonly { readonly name: string; readonly key: string; readonly weight: number }[]
+  /** The numbers of the exchanges on whose rolls each person is. */
+  readonly places: ReadonlyMap<string, readonly number[]>
   readonly faults: readonly MergeFault[]
   /** The names that the other clerk finds for the keys of the roll, and the notes that this clerk reads. */
   readonly register: readonly { readonly name: string; readonly key: string }[]
@@ -85,16 +90,17 @@ export interface Outcome {
 
 const stripped = (entry: Entry): Entry => ({ ...entry, tickets: entry.tickets.map(withoutProof) })
 const withoutProof = ({ proof: _, ...ticket }: HandedTicket): HandedTicket => ticket
+const idOf = ({ token, salt }: Entry): string => `${decodeJwt(token).email} ${salt}`
 const hashOf = (roll: readonly Enrollee[]): string =>
   `${roll.map(({ person, credential }) => `${toHex(credential)} ${person.weight}`).sort()}`
 const fromLast = <T>(all: readonly T[], back: number): T | undefined => all.at(-1 - (back % all.length))
 
 /** Ballots are slow to make, so all plays of a town draw the same tickets. */
-const TICKETS = new WeakMap<TestEnrolment, (readonly TestTicket[])[]>()
+const TICKETS = new WeakMap<TestEnrolment, Map<string, TestTicket>>()
 
 /** Plays the steps, and merges the files of the three desks. */
 export async function play(town: TestEnrolment, plan: Plan): Promise<Outcome> {
-  const world = new World(town, plan.hasExchange)
+  const world = new World(town, plan)
   await world.restart()
   for (const step of plan.steps) await world.take(step)
   return world.outcome(plan)
@@ -103,6 +109,7 @@ export async function play(town: TestEnrolment, plan: Plan): Promise<Outcome> {
 class World {
   readonly #town: TestEnrolment
   readonly #terms: Terms
+  readonly #hasReserves: boolean
   readonly #list = new Map(Object.entries({ eve: 1, ada: 1, max: 5, ben: 5, other: 1 }))
   readonly #databases = [memoryDatabase(), memoryDatabase()]
   readonly #signers: readonly DeskSigner[]
@@ -113,9 +120,10 @@ class World {
   #seconds = 2000
   #drawn = 0
 
-  constructor(town: TestEnrolment, hasExchange: boolean) {
+  constructor(town: TestEnrolment, { hasExchange, hasReserves = false }: Plan) {
     const { network, election } = town.terms
     this.#town = town
+    this.#hasReserves = hasReserves
     this.#terms = hasExchange ? town.terms : { ...town.terms, exchanges: [] }
     this.#signers = DESKS.map((name) => aDeskKey(network, election, privateKeyOf(name), 1e7))
   }
@@ -164,7 +172,7 @@ class World {
     )
     const kept = new Set<string>()
     for (const { book } of this.#honest)
-      for await (const [, { entry }] of book.entries()) kept.add(entry.token)
+      for await (const [, { entry }] of book.entries()) kept.add(idOf(entry))
     const roll = [...rolls].flatMap(([uuid, enrollees]) =>
       enrollees.map(({ person, credential }) => {
         const ofExchange = uuid === this.#town.uuids[4] ? 5 : 1
@@ -172,8 +180,12 @@ class World {
         return { name: person.name, key: toHex(credential), weight }
       }),
     )
-    const tries = this.#tries.map(({ entry, ...one }) => ({ ...one, isKept: kept.has(entry.token) }))
-    return { list: this.#list, tries, roll, faults, register, otherFaults: other?.faults ?? [] }
+    const tries = this.#tries.map(({ entry, ...one }) => ({ ...one, isKept: kept.has(idOf(entry)) }))
+    const places = new Map<string, number[]>()
+    for (const [uuid, enrollees] of rolls)
+      for (const { person } of enrollees)
+        places.set(person.name, [...(places.get(person.name) ?? []), this.#town.uuids.indexOf(uuid)])
+    return { list: this.#list, tries, roll, places, faults, register, otherFaults: other?.faults ?? [] }
   }
 
   #merge(file: readonly Line[]): Promise<MergedChoices> {
@@ -205,7 +217,9 @@ class World {
     if (does === 'other-nonce') return this.#logIn(name, copies)
     if (does === 'half-copied')
       return this.#logIn(name, this.#tickets().with(source % copies.length, copies[source % copies.length]!))
-    const { token } = await this.#logIn(name, copies, { nonce: decodeJwt(seen.token).nonce })
+    const { nonce, iat } = decodeJwt(seen.token)
+    const times = does === 'earlier-token' ? { auth_time: iat! - 1, iat: iat! - 1 } : {}
+    const { token } = await this.#logIn(name, copies, { nonce, ...times })
     return { ...seen, token }
   }
 
@@ -235,10 +249,15 @@ class World {
       const credential = toHex(publicCredential(credentialSecret(election, code)))
       return [{ code, handed: { election, credential } }]
     }
-    const made = TICKETS.get(this.#town) ?? []
+    const made = TICKETS.get(this.#town) ?? new Map<string, TestTicket>()
     TICKETS.set(this.#town, made)
-    if (made.length === this.#drawn) made.push([this.#town.ticket(0), this.#town.ticket(4)])
-    return made[this.#drawn++]!
+    const draw = this.#drawn++
+    const group = Math.floor(draw / 2) % 2
+    return (this.#hasReserves ? [group, group + 2, 4] : [0, 4]).map((exchange) => {
+      const id = `${draw} ${exchange}`
+      if (!made.has(id)) made.set(id, this.#town.ticket(exchange))
+      return made.get(id)!
+    })
   }
 
   #voters(): VoterList {

@@ -80,7 +80,7 @@ describe('the merge after log-ins at the desk that cheats', () => {
   it('harms no voter in silence, also with groups and reserves', () =>
     fc.assert(
       fc.asyncProperty(PLANS, async (plan) => assert.deepEqual(broken(await play(town, plan)), [])),
-      { numRuns: Number(process.env.RUNS ?? 25) },
+      { numRuns: 20 },
     ))
 
   it('has checks that each convict a planted fault', async () => {

@@ -49,7 +49,7 @@ export async function keptFiles(
 /** Finds the file of a roll. The one that the clerk compared last need not be the accepted one. */
 async function rollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
   for (const file of [join(path, 'credentials/roll.json'), join(path, 'roll-of-others.json')])
-    if ((await exists(file)) && (await rollHash(file)) === hash) return file
+    if ((await exists(file)) && (await rollHash(file, hash)) === hash) return file
   return undefined
 }
 

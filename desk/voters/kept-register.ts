@@ -39,9 +39,11 @@ export async function keepRegister(
 
 async function requireSame(path: string, voters: readonly ComparedVoter[]): Promise<void> {
   const find = finderOf(voters)
+  const given = new Set(voters.map(({ credential }) => credential))
   const changed = (await readRegister('', path)).filter((kept) => {
+    const credential = toHex(kept.credentialOf())
     const now = find(kept)
-    return now !== undefined && now.credential !== toHex(kept.credentialOf())
+    return now === undefined ? given.has(credential) : now.credential !== credential
   })
   if (changed.length > 0)
     throw new OfficeError(

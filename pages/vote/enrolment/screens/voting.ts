@@ -18,7 +18,7 @@ export function votingOf(state: State): Voting {
       visit.frame.say(texts.noKey)
       return
     }
-    Object.assign(visit.memory, { typed: code, isAdmitted: false, prepared: undefined })
+    Object.assign(visit.memory, { typed: code, isFromLink: false, isAdmitted: false, prepared: undefined })
     visit.go({ name: 'code' })
   }
   const file = element('input', { id: 'key-file', type: 'file', onchange: () => void take() })

@@ -158,7 +158,7 @@ function defineEnrolment(credentials: Command): void {
     .description('make your own credential as a voter, and get it onto the roll: by a log-in, or by hand')
     .requiredOption('--election <uuid>', 'the election it is for')
     .requiredOption('--out <file>', 'the file for your private credential: keep it, because you vote with it')
-    .option('--log-in <desk...>', 'the address where voters log in; of several, the first one that answers')
+    .option('--log-in <desk...>', 'the addresses of all enrolment desks; you log in at the first one that answers')
     .option('--open', 'show the page for logging in in your browser')
     .number('--port <port>', 'the port of this machine to which the log-in returns (default: any)', {
       min: 1,

@@ -74,7 +74,7 @@ export async function handInAt(
   const needed = Math.floor(Math.min(addresses.length, facts.registrars.length) / 2) + 1
   const hasMajority = registrarsIn(receipts) >= needed
   const enrolledAs = agreedPerson(named, needed)
-  return { receipts, refusals, needed, hasMajority, ...(enrolledAs !== undefined && { enrolledAs }) }
+  return { receipts, refusals, needed, hasMajority, ...(hasMajority && { enrolledAs }) }
 }
 
 async function handInAtOne(

@@ -9,7 +9,7 @@ import { utf8 } from '../../base/index.ts'
 import { sha256Hex } from '../../crypto/index.ts'
 import { parsePerson } from './answers.ts'
 import { isSigned, type ReceiptFacts, registrarsIn } from './receipts.ts'
-import type { DeskReceipt, EnrolledAs, HandedIn } from './types.ts'
+import type { DeskReceipt, EnrolledAs } from './types.ts'
 
 /** A log-in, and the election that it is for. */
 type TokenFacts = Pick<ReceiptFacts, 'network' | 'election'> & { readonly token: string }
@@ -35,10 +35,12 @@ export function signedPerson(json: unknown, deskKey: string, facts: TokenFacts):
   return isSigned(personBytes(facts, person), signature, deskKey) ? person : undefined
 }
 
-/** Returns the person that `needed` registrars name. So one desk of several cannot show a text of its own. */
-export function agreedPerson(receipts: readonly NamedReceipt[], needed: number): HandedIn['enrolledAs'] {
+/**
+ * Returns the person that `needed` registrars name, so that one desk of several cannot show a text of its own.
+ * Answers without a name are no sign of older desks: a desk can pass on other desks' receipts without it.
+ */
+export function agreedPerson(receipts: readonly NamedReceipt[], needed: number): EnrolledAs | 'unconfirmed' {
   const people = receipts.flatMap(({ person }) => person ?? [])
-  if (people.length === 0) return undefined
   const isAgreed = ({ name, votes }: EnrolledAs): boolean =>
     registrarsIn(receipts.filter(({ person }) => person?.name === name && person.votes === votes)) >= needed
   return people.find(isAgreed) ?? 'unconfirmed'

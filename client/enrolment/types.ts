@@ -71,8 +71,8 @@ export interface HandedIn {
    */
   readonly hasMajority: boolean
   /**
-   * In whose name most desks have stored the entry; `unconfirmed` if too few say the same; missing if no desk
-   * says it, as older ones do not. Show it to the voter, because the desk of the log-in can have given the device
+   * In whose name most desks have stored the entry; `unconfirmed` if too few say the same, as older desks
+   * do. Missing without a majority. Show it to the voter, because the desk of the log-in can have given the device
    * another person's token. Do not store it with the credential.
    */
   readonly enrolledAs?: EnrolledAs | 'unconfirmed'

@@ -73,8 +73,8 @@ describe('a device whose log-in a desk can have swapped', () => {
     assert.equal(handed.hasMajority, true)
   })
 
-  it('still enrols at older desks, which name no person', async () => {
+  it('still enrols but warns if no receipt comes with a name, from older desks or passed on by a cheat', async () => {
     const handed = await handIn(honest.map(({ person: _, ...receipt }) => receipt))
-    assert.deepEqual([handed.hasMajority, handed.enrolledAs], [true, undefined])
+    assert.deepEqual([handed.hasMajority, handed.enrolledAs], [true, 'unconfirmed'])
   })
 })

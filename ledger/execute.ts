@@ -3,7 +3,7 @@
  * transaction makes the whole block invalid, so every validator has verified everything on the chain itself (T09).
  */
 import { assert, changed, equalBytes, ok, type Result, refuse, toHex } from '../base/index.ts'
-import { addBallots, ballotId, type WeightedBallot } from '../election/index.ts'
+import { type AnyBallot, addBallots, ballotId, type WeightedBallot } from '../election/index.ts'
 import { applyAcceptance } from './acceptance.ts'
 import { genesisAt } from './amendments.ts'
 import {
@@ -23,6 +23,7 @@ import { checkIn, checkRoom } from './check.ts'
 import { atTime } from './clock.ts'
 import type { Decoded } from './decoded.ts'
 import {
+  boardPosition,
   countingBallot,
   type ElectionState,
   type Find,
@@ -294,16 +295,19 @@ export function executeWholeBlock(
 /** Ids of the ballots that these transactions would replace, or whose voters they would strike off. Execution must subtract them from the tally. */
 export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
   const needed = new Map<string, Uint8Array>()
-  const need = (election: ElectionState, place: number | undefined): void => {
+  const need = (election: ElectionState, place: number | undefined, ballot?: AnyBallot): void => {
     const id = place === undefined ? undefined : countingBallot(election, place)
-    if (id !== undefined) needed.set(toHex(id), id)
+    if (id === undefined) return
+    // A ballot that is on the board is refused. Loading for it would let a proposer waste many reads.
+    if (ballot === undefined || boardPosition(election, ballotId(ballot)) === undefined)
+      needed.set(toHex(id), id)
   }
   for (const transaction of transactions) {
     if (transaction.kind !== 'ballot' && !('credentials' in transaction)) continue
     const isBallot = transaction.kind === 'ballot'
     const election = findElection(state, isBallot ? transaction.ballot.uuid : transaction.uuid)
     if (election?.roll === undefined) continue
-    if (isBallot) need(election, voterOf(election.roll, transaction.ballot))
+    if (isBallot) need(election, voterOf(election.roll, transaction.ballot), transaction.ballot)
     else for (const credential of transaction.credentials) need(election, placeOf(election.roll, credential))
   }
   return [...needed.values()]

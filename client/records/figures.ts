@@ -109,8 +109,7 @@ export function allVotes({ result, paper }: Pick<Figures, 'result' | 'paper'>): 
 /** The votes of which shares are computed: those of all who voted. Undefined if there are weights and paper ballots, because the count of paper ballots has no weights. */
 export function wholeOf({ voted, votedWeight, roll, paper }: Figures): bigint | undefined {
   if (paper?.totals === undefined) return votedWeight
-  const hasWeights = roll !== undefined && roll.totalWeight !== BigInt(roll.voters)
-  return hasWeights ? undefined : BigInt(voted + paper.totals.ballots)
+  return roll?.isWeighted === true ? undefined : BigInt(voted + paper.totals.ballots)
 }
 
 /** Adds up the figures of elections with the same questions. The first one must have a result. */

@@ -105,7 +105,7 @@ export function doubtsAbout(record: ElectionRecord, totals: PaperTotals): readon
   if (excessOverRoll(record, totals) !== undefined) return [{ kind: 'over-roll' }]
   const struck = votersOnPaper(record)
   const number: readonly Doubt[] = ballots === struck ? [] : [{ kind: 'other-number', struck }]
-  if (roll !== undefined && roll.totalWeight !== BigInt(roll.voters)) return number
+  if (roll?.isWeighted === true) return number
   const doubts = draft.questions.flatMap((asked, question): readonly Doubt[] => {
     const { blank, min, max } = boundsOf(asked)
     const row = counts[question] ?? []

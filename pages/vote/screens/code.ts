@@ -3,7 +3,7 @@ import { type Attributes, button, type Child, element, form } from '../../parts/
 import type { Screen } from '../../parts/frame.ts'
 import { codeOf, errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
 import { CODE_LENGTH, slipIn } from '../typing.ts'
-import { electionOf, forgetBallot, type Visit } from '../visit.ts'
+import { electionOf, emptyMemory, forgetBallot, type Visit } from '../visit.ts'
 import { askCustody } from './custody.ts'
 
 /** The id of the field. */
@@ -93,9 +93,10 @@ export function codeScreen(visit: Visit, mistake?: () => string): Screen {
 
 /** Has the network look up a voting code, and leads to the first question. Otherwise the screen for the code says what is wrong. */
 export async function admit(visit: Visit, typed: string): Promise<void> {
+  // The choices and the ballot belong to the code that they were made with.
+  if (typed !== visit.memory.typed) visit.memory = { ...emptyMemory(), typed }
   const { memory, texts, common, frame } = visit
   const refuse = (mistake: () => string): void => frame.show(() => codeScreen(visit, mistake))
-  memory.typed = typed
   const slip = slipIn(typed)
   if (slip !== undefined) return refuse(() => texts().slip(slip, CODE_LENGTH))
   document.getElementById('progress')?.removeAttribute('hidden')

@@ -1,5 +1,7 @@
 /** What voters need for an open election: the key on this device, or the code from the file or paper on which they kept it. */
+
 import { element } from '../../../parts/element.ts'
+import { emptyMemory } from '../../visit.ts'
 import type { Voting } from '../part.ts'
 import { isEnrolled, keyOf, type State } from '../state.ts'
 import { paperInstead } from './paper.ts'
@@ -18,7 +20,8 @@ export function votingOf(state: State): Voting {
       visit.frame.say(texts.noKey)
       return
     }
-    Object.assign(visit.memory, { typed: code, isFromLink: false, isAdmitted: false, prepared: undefined })
+    visit.memory = { ...emptyMemory(), typed: code }
+    visit.owner = undefined
     visit.go({ name: 'code' })
   }
   const file = element('input', { id: 'key-file', type: 'file', onchange: () => void take() })

@@ -243,11 +243,11 @@ export class EnrolmentDesk {
     }
   }
 
-  #person({ entry: { token }, person }: Identified): EntryAnswer['person'] {
+  #person({ entry: { tickets, token }, person }: Identified): EntryAnswer['person'] {
     const { key, check } = this.#parts
     const { network, election } = check.terms
     const named = { name: person.name, votes: String(person.weight) }
-    const signature = sign(personBytes({ network, election, token }, named), key.privateKey)
+    const signature = sign(personBytes({ network, election, tickets, token }, named), key.privateKey)
     return { ...named, signature: toHex(signature) }
   }
 

@@ -8,26 +8,27 @@
 import { utf8 } from '../../base/index.ts'
 import { sha256Hex } from '../../crypto/index.ts'
 import { parsePerson } from './answers.ts'
-import { isSigned, type ReceiptFacts, registrarsIn } from './receipts.ts'
+import { isSigned, type ReceiptFacts, registrarsIn, ticketsHash } from './receipts.ts'
 import type { DeskReceipt, EnrolledAs } from './types.ts'
 
-/** A log-in, and the election that it is for. */
-type TokenFacts = Pick<ReceiptFacts, 'network' | 'election'> & { readonly token: string }
+/** An entry with its log-in, and the election that it is for. */
+type TokenFacts = Pick<ReceiptFacts, 'network' | 'election' | 'tickets'> & { readonly token: string }
 
 /** A verified receipt, and the person that its desk has named. */
 export interface NamedReceipt extends DeskReceipt {
   readonly person: EnrolledAs | undefined
 }
 
-/** What a desk signs to say whose token it has got. */
+/** What a desk signs to say whose token it has got for these tickets. */
 export function personBytes(
-  { network, election, token }: TokenFacts,
+  { network, election, tickets, token }: TokenFacts,
   { name, votes }: EnrolledAs,
 ): Uint8Array {
-  return utf8(JSON.stringify(['psephos/enrolled-as/1', network, election, sha256Hex(token), votes, name]))
+  const entry = [ticketsHash(tickets), sha256Hex(token)]
+  return utf8(JSON.stringify(['psephos/enrolled-as/1', network, election, ...entry, votes, name]))
 }
 
-/** Returns the person in a desk's answer to an entry, if `deskKey` has signed it for this token. */
+/** Returns the person in a desk's answer to an entry, if `deskKey` has signed it for this entry. */
 export function signedPerson(json: unknown, deskKey: string, facts: TokenFacts): EnrolledAs | undefined {
   const read = parsePerson(json)
   if (read === undefined) return undefined

@@ -1,9 +1,10 @@
 /** The third desk cheats. It gives Ada's device the token of its helper Max, or lies about an honest log-in. */
 import { strict as assert } from 'node:assert'
-import { unwrap, utf8 } from '../../../base/index.ts'
+import { toHex, unwrap, utf8 } from '../../../base/index.ts'
 import { sayEnrolledAs } from '../../../cli/credentials/hand-in.ts'
 import { handInAt } from '../../../client/enrolment/desks.ts'
-import type { Entry, HandedIn } from '../../../client/index.ts'
+import { type Entry, type HandedIn, personBytes } from '../../../client/index.ts'
+import { sign } from '../../../crypto/index.ts'
 import { Book } from '../../../enrolment/book.ts'
 import { EnrolmentDesk } from '../../../enrolment/desk.ts'
 import { EntryCheck } from '../../../enrolment/entry.ts'
@@ -24,6 +25,8 @@ describe('a device whose log-in a desk can have swapped', () => {
   let honest: Awaited<ReturnType<EnrolmentDesk['enter']>>[]
   /** The same with Ada's token. */
   let forAda: typeof honest
+  /** The answers to an entry with other tickets, as if the device's token had been made for it. */
+  let forOtherTickets: typeof honest
   /** The answer of the third desk with a name of its own making. */
   let lie: unknown
 
@@ -45,6 +48,12 @@ describe('a device whose log-in a desk can have swapped', () => {
     const entry = await town.entry('max', tickets)
     honest = await answers(entry)
     forAda = await answers(await town.entry('ada', tickets))
+    forOtherTickets = honest.map((answer, i) => {
+      const named = { name: 'Ada', votes: '5' }
+      const facts = { ...terms, tickets: [town.ticket(1)], token: entry.token }
+      const signature = toHex(sign(personBytes(facts, named), signers[i]!.privateKey))
+      return { ...answer, person: { ...named, signature } }
+    })
     lie = (await answers(entry, LIST.replace('Max', 'Send your key to me')))[2]
     handIn = async (given) => {
       const desks = await Promise.all(given.map((answer) => startAnsweringDesk(() => [200, answer])))
@@ -71,6 +80,10 @@ describe('a device whose log-in a desk can have swapped', () => {
     const handed = await handIn([lie, lie, ...copies, ...moved, honest[0]])
     assert.equal(handed.enrolledAs, 'unconfirmed')
     assert.equal(handed.hasMajority, true)
+  })
+
+  it('shows no name that the desks have signed for its token, but for other tickets', async () => {
+    assert.equal((await handIn(forOtherTickets)).enrolledAs, 'unconfirmed')
   })
 
   it('still enrols but warns if no receipt comes with a name, from older desks or passed on by a cheat', async () => {

@@ -55,14 +55,16 @@ export async function markAsSent(out: string, file: EnrolmentFile, desk: string)
   await writeEnrolmentFile(out, { ...file, failedAt: desk })
 }
 
-/** Ends a run whose credential was handed in by an earlier one. */
+/** Ends a run whose credential was handed in by an earlier one. The file does not say in whose name. */
 export function sayHandedIn(out: string, file: EnrolmentFile, context: Context): void {
   const { election, hidesWhoVotes, closesAt, receipts } = file
   if (file.isInDoubt) context.warn(`a desk has refused your entry, so you may not be enrolled. ${IN_DOUBT}`)
   context.say(
     `The credential in ${out} was handed in before, and ${count(registrarsIn(receipts), 'desk')} stored it. ` +
       'Nothing was sent now.',
-    'To enrol again, repeat the command with another --out.',
+    'This run cannot tell in whose name. If the first run did not show your own name, or gave a warning, ' +
+      'another person may have your vote.',
+    'To enrol again, repeat the command with another --out, and another desk first after --log-in.',
   )
   const desks = receipts.map(({ desk }) => desk)
   context.end({

@@ -41,6 +41,7 @@ describe('the command, after a log-in at a cheating desk', () => {
           out,
         )
         assert.match(stdout, /Nothing was sent now/, stderr)
+        assert.match(stdout, /did not show your own name, or gave a warning/)
         assert.equal(/you may not be enrolled/.test(stderr), isInDoubt)
       }
     }))

@@ -1,4 +1,5 @@
 /** The start of an election whose voters log in: whether they can enrol, whether they have, and whether they are on the roll. */
+
 import { button, type Child, element, foreign } from '../../../parts/element.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
 import { codeOf, errorDetails, errorText } from '../../../parts/problem.ts'
@@ -12,6 +13,7 @@ import { removal, usedLetter } from './key.ts'
 import { lettersOf } from './letter.ts'
 import { paperInstead } from './paper.ts'
 import { remains } from './remains.ts'
+import { readyText } from './voting.ts'
 
 const lead = (text: string): HTMLElement => element('p', { class: 'lead' }, text)
 const paragraph = (text: string): HTMLElement => element('p', {}, text)
@@ -242,7 +244,13 @@ function onRoll(state: State, key: Key): readonly Child[] {
       : [opening, lead(errorText(failure, visit.common())), errorDetails(failure, visit.common())]
   if (status.isStruckOff) return [lead(texts.struckOff)]
   if (status.isOnRoll)
-    return [lead(texts.onRoll), opening, paragraph(texts.ready), showKey(state), paperInstead(state)]
+    return [
+      lead(texts.onRoll),
+      opening,
+      paragraph(readyText(state, key)),
+      showKey(state),
+      paperInstead(state),
+    ]
   const { election: uuid, entry, receipts, contact, letter } = key
   if (letter !== undefined && letter.receipt === undefined)
     return [lead(texts.notOnRoll), paragraph(texts.letterOver), paragraph(texts.letterOverHelp)]

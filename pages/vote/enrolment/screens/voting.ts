@@ -2,16 +2,22 @@
 
 import { element } from '../../../parts/element.ts'
 import { emptyMemory } from '../../visit.ts'
+import type { Key } from '../keys.ts'
 import type { Voting } from '../part.ts'
 import { isEnrolled, keyOf, type State } from '../state.ts'
 import { paperInstead } from './paper.ts'
+
+/** Says that the voter needs nothing else, or warns of a key whose log-in a desk may have swapped. */
+export function readyText({ texts }: State, { isFound, letter }: Key): string {
+  return isFound === true && letter === undefined ? texts().foundKey : texts().ready
+}
 
 /** Returns what the start of an open election says about the code. */
 export function votingOf(state: State): Voting {
   const { visit, election } = state
   const texts = state.texts()
   const key = keyOf(state)
-  if (isEnrolled(key)) return { need: texts.ready, code: key.code, more: paperInstead(state) }
+  if (isEnrolled(key)) return { need: readyText(state, key), code: key.code, more: paperInstead(state) }
   const take = async (): Promise<void> => {
     const text = (await file.files?.[0]?.text()) ?? ''
     const code = text.split(`#${election.uuid}/`)[1]?.match(/^[\w-]+/)?.[0]

@@ -164,6 +164,10 @@ export const TEXTS: Texts = {
     'Der frühere Schlüssel kann einer anderen Person gehören, die diesen Browser benutzt hat. ' +
     'Verwenden Sie ihn nur, wenn Sie es hier mehrmals versucht haben und niemand sonst. ' +
     'Rufen Sie andernfalls die zuständige Stelle an.',
+  foundKey:
+    'Die Anmeldung für diesen Schlüssel wurde nicht abgeschlossen. ' +
+    'Er kann deshalb unter einem anderen Namen stehen. Wenn die Seite nicht Ihren Namen gezeigt hat, ' +
+    'rufen Sie vor der Stimmabgabe die zuständige Stelle an.',
   useEarlierKey: 'Der frühere Schlüssel gehört mir',
   notEarlierKey: 'Wenn der frühere Schlüssel nicht Ihnen gehört',
   saveReceipt: 'Quittung speichern',

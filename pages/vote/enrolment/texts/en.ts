@@ -154,6 +154,8 @@ export const TEXTS = {
   earlierKey: 'The latest key in this browser is not on the roll, but an earlier one is',
   earlierKeyHelp: ('The earlier key can belong to another person who has used this browser. ' +
     'Use it only if you tried more than once here, and no other person did. Otherwise call the office.') as string,
+  foundKey: ('The log-in for this key was not completed, so the key may stand under another name. ' +
+    'If the page did not show your own name, call the office before you vote.') as string,
   useEarlierKey: 'The earlier key is mine',
   notEarlierKey: 'If the earlier key is not yours',
   saveReceipt: 'Save the receipt',

@@ -157,6 +157,9 @@ export const TEXTS: Texts = {
   earlierKeyHelp:
     'La clave anterior puede ser de otra persona que haya usado este navegador. ' +
     'Úsela solo si usted lo intentó aquí más de una vez y nadie más lo hizo. Si no, llame a la oficina.',
+  foundKey:
+    'El inicio de sesión de esta clave no se completó, así que puede figurar con otro nombre. ' +
+    'Si la página no mostró su nombre, llame a la oficina antes de votar.',
   useEarlierKey: 'La clave anterior es mía',
   notEarlierKey: 'Si la clave anterior no es suya',
   saveReceipt: 'Guardar el recibo',

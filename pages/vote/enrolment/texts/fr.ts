@@ -163,6 +163,9 @@ export const TEXTS: Texts = {
     'La clé précédente peut appartenir à une autre personne qui a utilisé ce navigateur. ' +
     'Utilisez-la seulement si vous avez essayé plusieurs fois ici, et personne d’autre. ' +
     'Sinon, appelez le service.',
+  foundKey:
+    'La connexion pour cette clé n’a pas abouti. La clé peut donc figurer sous un autre nom. ' +
+    'Si la page n’a pas affiché votre nom, appelez le service avant de voter.',
   useEarlierKey: 'La clé précédente est la mienne',
   notEarlierKey: 'Si la clé précédente n’est pas la vôtre',
   saveReceipt: 'Enregistrer le reçu',

@@ -1,4 +1,8 @@
 import assert from 'node:assert/strict'
+import type { Key } from '../../../../pages/vote/enrolment/keys.ts'
+import { readyText } from '../../../../pages/vote/enrolment/screens/voting.ts'
+import type { State } from '../../../../pages/vote/enrolment/state.ts'
+import { TEXTS } from '../../../../pages/vote/enrolment/texts/en.ts'
 import { admit } from '../../../../pages/vote/screens/code.ts'
 import { emptyMemory, type Visit } from '../../../../pages/vote/visit.ts'
 
@@ -10,5 +14,13 @@ describe("the voters' page, when the next voter starts with another code", () =>
     assert.equal(visit.memory, earlier)
     await admit(visit, 'second')
     assert.deepEqual(visit.memory, { ...emptyMemory(), typed: 'second' })
+  })
+})
+
+describe("the voters' page, when it finds the key of an unfinished log-in on the roll", () => {
+  it('warns that the key may stand under another name', () => {
+    const state = { texts: () => TEXTS } as State
+    const said = [{ isFound: true }, {}].map((key) => readyText(state, key as Key))
+    assert.deepEqual(said, [TEXTS.foundKey, TEXTS.ready])
   })
 })

@@ -54,3 +54,19 @@ export function leftText(ms: number): string {
   const minutes = Math.max(0, Math.floor(ms / 60_000))
   return `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`
 }
+
+/** Returns a length of time, such as `6 days, 12 hours`. */
+export function lengthText({ tag }: Texts, ms: number): string {
+  const minutes = Math.floor(ms / 60_000)
+  const counts = {
+    day: Math.floor(minutes / 1440),
+    hour: Math.floor(minutes / 60) % 24,
+    minute: minutes % 60,
+  }
+  const units = Object.entries(minutes === 0 ? { second: Math.floor(ms / 1000) } : counts)
+  const style = { style: 'unit', unitDisplay: 'long', numberingSystem: 'latn' } as const
+  const parts = units
+    .filter(([, count]) => count > 0 || minutes === 0)
+    .map(([unit, count]) => new Intl.NumberFormat(tag, { ...style, unit }).format(count))
+  return new Intl.ListFormat(tag, { type: 'unit' }).format(parts)
+}

@@ -8,6 +8,8 @@ export const EXCHANGE_VOTERS_MAX = 10_000
 export const EXCHANGE_VOTERS_MIN = 20
 /** How long an exchange must be open so that registrars are not asked about voters who have missed it. */
 export const EXCHANGE_FAIR_MS = 86_400_000
+/** How long an election must be open so that registrars are not asked before they sign its roll. */
+export const VOTING_FAIR_MS = 86_400_000
 /** The least time in which registrars can publish and sign a roll, if programs do it for them. */
 export const EXCHANGE_SIGNING_MS = 10_000
 /** People need more time to publish and sign a roll. */

@@ -53,7 +53,7 @@ function defineTickets(credentials: Command): void {
   credentials
     .command('tickets')
     .description('make a letter for each voter of an election with exchanges (offline)')
-    .argument('<file>', 'what `election show UUID --json` prints of the election')
+    .argument('<file>', 'what your own `election show UUID --json` prints of the election')
     .requiredOption('--voters <file>', 'the list of voters: .xlsx, .ods, CSV or other text with columns')
     .listOfPeople()
     .requiredOption('--out <dir>', 'the directory, which gets another one for each exchange')
@@ -84,7 +84,7 @@ function defineLetters(credentials: Command): void {
     .command('letters')
     .description('write the private credentials as letters to print, one page each (offline)')
     .argument('<dir>', 'the directory that `credentials generate` wrote')
-    .requiredOption('--draft <file>', "the election's draft, or the output of `election show UUID --json`")
+    .requiredOption('--draft <file>', 'what your own `election show UUID --json` prints, or a draft')
     .requiredOption('--out <file>', 'the file for the letters: HTML, for any browser')
     .addOption(
       votersPage(
@@ -104,6 +104,9 @@ The file is AS SECRET AS THE CREDENTIALS: anybody who has it can vote in the pla
 read it, and the command never overwrites another file. Print it on a machine and a printer that you trust, then delete
 it with \`psephos credentials forget\`.
 
+The name and the times come from --draft, which is not checked against the network. Make that file yourself with
+\`psephos election show UUID --json\`: a file from the administrator could give voters false times.
+
 More than 500 letters go into several files beside it: letters-001.html, letters-002.html and so on.
 
 Each letter has the voter's name, and the credential as text and as a QR code. It says where, how and until when to
@@ -115,8 +118,9 @@ letter begins with one, where a window envelope shows it.
 The text comes in Arabic, English, French, German, Japanese, Russian and Spanish. For another text or another language,
 change the output of \`psephos credentials template\`, and give the file with --template.`)
     .examples(
-      'psephos credentials letters ./letters --draft election.json --page https://vote.athens.example/ --contact "Town hall, 21 0555 0100" --out ./letters/letters.html',
-      'psephos credentials letters ./letters --draft election.json --template letter.txt --language el --out ./letters/letters.html',
+      'psephos election show UUID --json --home ./town/node-1 > show.json',
+      'psephos credentials letters ./letters --draft show.json --page https://vote.athens.example/ --contact "Town hall, 21 0555 0100" --out ./letters/letters.html',
+      'psephos credentials letters ./letters --draft show.json --template letter.txt --language el --out ./letters/letters.html',
     )
     .runs(async () => (await import('./registrar.ts')).runLetters)
   credentials
@@ -158,7 +162,10 @@ function defineEnrolment(credentials: Command): void {
     .description('make your own credential as a voter, and get it onto the roll: by a log-in, or by hand')
     .requiredOption('--election <uuid>', 'the election it is for')
     .requiredOption('--out <file>', 'the file for your private credential: keep it, because you vote with it')
-    .option('--log-in <desk...>', 'the addresses of all enrolment desks; you log in at the first one that answers')
+    .option(
+      '--log-in <desk...>',
+      'the addresses of all enrolment desks; you log in at the first one that answers',
+    )
     .option('--open', 'show the page for logging in in your browser')
     .number('--port <port>', 'the port of this machine to which the log-in returns (default: any)', {
       min: 1,

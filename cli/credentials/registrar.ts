@@ -36,6 +36,7 @@ export async function runGenerate(options: CredentialsOptions, context: Context)
 export async function runTickets(file: string, options: TicketsOptions, context: Context): Promise<void> {
   const { out } = options
   const { election, exchanges: made } = await generateTickets(file, options, context)
+  warnOfUnchecked(file, context)
   const voters = made.reduce((sum, one) => sum + one.voters, 0)
   context.say(
     `${voters} letters for the exchanges of election ${election}, in a directory for each exchange:`,
@@ -99,6 +100,14 @@ function filesText(election: string, roll: string, files?: IssuedFiles): readonl
   ]
 }
 
+/** These commands work offline, and cannot tell who wrote the file of the election. */
+function warnOfUnchecked(file: string, context: Context): void {
+  context.warn(
+    `the name and the times in ${file} are not checked against the network. They must come from your own ` +
+      '"psephos election show UUID --json", not from a file that the administrator gave you',
+  )
+}
+
 /** Writes the letters that `generate` has made credentials for. */
 export async function runLetters(
   directory: string,
@@ -107,6 +116,7 @@ export async function runLetters(
 ): Promise<void> {
   const { out } = options
   const written = await writeLetters(directory, options, context)
+  warnOfUnchecked(options.draft, context)
   const { letters, files, uuid, language, opens, closes, pages } = written
   const isOne = files.length === 1
   context.say(

@@ -5,7 +5,7 @@ import type { CertifiedElection } from '../../client/index.ts'
 import { isUuid } from '../../election/index.ts'
 import { readText } from '../../office/files.ts'
 import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
-import type { Html } from '../../office/report/html.ts'
+import { type Html, html } from '../../office/report/html.ts'
 import { formHash } from '../../office/voters/roll-forms.ts'
 import { isPutAway } from '../afterwards/journal.ts'
 import { accessOf } from '../draft/content.ts'
@@ -23,6 +23,7 @@ import type { DeskFiles, Situation } from '../tasks/index.ts'
 import { isTried } from '../trial/record.ts'
 import { settleCodes } from '../voters/code-sets.ts'
 import { custodySection } from './custody.ts'
+import { termsSection } from './terms.ts'
 
 /** An election as its pages see it. */
 export interface ElectionVisit {
@@ -35,7 +36,7 @@ export interface ElectionVisit {
   readonly poll?: string | undefined
   /** The name for people; empty if it has none yet. */
   readonly name: string
-  /** Says who can decrypt, for the pages on which a registrar signs. Undefined before the election is published. */
+  /** The terms on the chain and who can decrypt, for pages on which a registrar signs. Only if published. */
   readonly custody?: Html | undefined
 }
 
@@ -97,7 +98,10 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     reading,
     situation,
     poll,
-    custody: reading.value && (await custodySection(visit, reading.value)),
+    custody:
+      reading.value &&
+      html`${termsSection(visit.texts, reading.value.record.draft, draft.timeZone)}
+${await custodySection(visit, reading.value)}`,
     name: reading.value?.record.draft.name ?? draft.name,
   }
 }

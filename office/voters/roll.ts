@@ -31,7 +31,7 @@ import { type Connection, type NetworkOptions, withNetwork } from '../network.ts
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
 import { showBeforeSigning } from '../records/custody.ts'
 import { warnOfDescriptions } from '../records/poll-text.ts'
-import { tiesText } from '../records/ties.ts'
+import { confirmTerms, showTerms } from '../records/terms.ts'
 import { lookUntil, send } from '../transact.ts'
 import { isRollOf } from './roll-forms.ts'
 import {
@@ -183,7 +183,7 @@ export async function signRollFile(
 }
 
 /**
- * Before a registrar signs a roll, shows how ties are decided and who can decrypt. Then compares the roll
+ * Before a registrar signs a roll, shows the election's terms and who can decrypt. Then compares the roll
  * with the exchanges, and returns whether it did.
  */
 async function requireRight(
@@ -194,7 +194,7 @@ async function requireRight(
   desk: Desk,
 ): Promise<boolean> {
   const { record } = orFail(await client.election(uuid))
-  for (const line of tiesText(record.draft.questions)) desk.progress(line)
+  await confirmTerms(record, desk)
   await warnOfDescriptions(client, uuid, desk)
   await showBeforeSigning(orFail(await client.custody(uuid)), desk)
   if (options.despiteExchange === true) {
@@ -376,7 +376,7 @@ export async function checkRoll(file: string, options: RollCheckOptions, desk: D
         'roll-differs',
         `election ${uuid} has accepted another roll, of ${record.roll.voters} voters, with hash ${toHex(record.roll.hash)}`,
       )
-    for (const line of tiesText(record.draft.questions)) desk.progress(line)
+    showTerms(record.draft, desk)
     const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, given, desk)
     const comparison = await compare({ client, record })
     const isPublished = standing !== undefined

@@ -104,7 +104,9 @@ describe('a draft with names that are not its own', () => {
     await withChainCommands(chain, async ({ run, runAt, write, key }) => {
       const file = write('roll.json', publicCredentialsJson(aRoll(3), false))
       assert.match((await run('roll', 'check', file, '--election', uuid)).stdout, OUTSIDE_SUFFICE)
-      const person = { ask: async () => 'no' }
+      // The first question is about the short election.
+      const answers = ['yes', 'no']
+      const person = { ask: async () => answers.shift()! }
       const signing = await runAt(person, 'roll', 'sign', uuid, file, '--key', await key('registrar 2'))
       assert.match(signing.stderr, OUTSIDE_SUFFICE)
       assert.deepEqual(recordOf(chain, uuid).rolls[0]?.signers, [])

@@ -22,8 +22,8 @@ describe('an exchange that was open for seconds', () => {
         '--key',
         await key('registrar 1'),
       ]
-      // The first question is about the trustees.
-      const answers = ['yes', 'no']
+      // The first questions are about the short election and the trustees.
+      const answers = ['yes', 'yes', 'no']
       const { stderr } = await runAt({ ask: async () => answers.shift()! }, ...words)
       assert.match(stderr, /was open only from .* for 10 s, and lacks 1 voter.*nothing was signed/s)
       assert.deepEqual(recordOf(chain, election.uuid).rolls, [])

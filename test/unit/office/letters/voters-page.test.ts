@@ -132,7 +132,7 @@ describe('psephos credentials letters --page', () => {
       const run = await letters('--page', PAGES[0], ...template('{code} {credential}'))
       assert.match(run.stderr, /^warning: .*people can only scan it; add \{page\}/m)
       const named = await letters('--page', PAGES[0], ...template('Vote.Example.org {credential}'))
-      assert.equal(named.stderr, '')
+      assert.doesNotMatch(named.stderr, /can only scan/)
     }))
 
   it('refuses what would mislead voters in a line, and writes no letters', () =>

@@ -1,0 +1,33 @@
+/** Shows a registrar the terms of an election as the chain has them. A draft file can say something else. */
+import type { ElectionDraft, ElectionRecord } from '../../ledger/index.ts'
+import type { Desk } from '../desk.ts'
+import { draftPreview, durationText } from '../drafts/preview.ts'
+import { OfficeError } from '../error.ts'
+import { VOTING_FAIR_MS } from '../limits.ts'
+import { machineTimeZone } from '../local-time.ts'
+import { oneLine } from '../text.ts'
+
+export function isShortElection({ opensAt, closesAt }: ElectionDraft): boolean {
+  return closesAt - opensAt < VOTING_FAIR_MS
+}
+
+/** Shows the name, the questions and the times. The times come last, so that no text can push them away. */
+export function showTerms(draft: ElectionDraft, desk: Desk): void {
+  const { uuid, description, opensAt, closesAt } = draft
+  desk.progress(`The network has election ${uuid} as follows. Compare it with what voters are told.`)
+  for (const line of draftPreview({ ...draft, description: oneLine(description) }, machineTimeZone()))
+    desk.progress(line === '' ? line : `  ${line}`)
+  if (isShortElection(draft))
+    desk.progress(`Voters have LESS THAN A DAY: it is open for ${durationText(closesAt - opensAt)}.`)
+}
+
+/** Shows the terms to a registrar who is about to sign a roll. Asks if voters have little time. */
+export async function confirmTerms({ draft, roll }: ElectionRecord, desk: Desk): Promise<void> {
+  showTerms(draft, desk)
+  if (roll !== undefined || !isShortElection(draft)) return
+  if (await desk.confirms(['You are about to sign this roll. Sign only if voters have enough time.'])) return
+  throw new OfficeError(
+    'not-confirmed',
+    'nothing was signed. Tell the other registrars, and ask the administrator for a new draft',
+  )
+}

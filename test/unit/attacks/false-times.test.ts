@@ -1,0 +1,73 @@
+/** An administrator drafts an election of one minute, and gives the registrar a file that says a week. */
+
+import { strict as assert } from 'node:assert'
+import { termsSection } from '../../../desk/elections/terms.ts'
+import { TEXTS } from '../../../desk/texts/en.ts'
+import { type ChainCommands, withChainCommands } from '../../support/chain-commands.ts'
+import { aDraft, aPreparation, aRoll, extend, GENESIS_TIME, recordOf } from '../../support/ledger-builders.ts'
+import { aNewestChain } from '../../support/newest-chain.ts'
+import { runCommand } from '../cli/command-line.ts'
+
+const DAY_MS = 86_400_000
+const opensAt = GENESIS_TIME + 10 * DAY_MS
+const { uuid, name } = aDraft()
+const REFUSING = { ask: async () => 'no' }
+
+/** Calls `use` with an election that is open for so long, and whose codes are in the directory `codes`. */
+function withElection(ms: number, use: (commands: ChainCommands, rolls: () => number) => Promise<void>) {
+  const chain = aNewestChain({ trustees: aDraft().mandatoryTrustees })
+  const { draft, keys } = aPreparation(chain.networkId, aDraft({ opensAt, closesAt: opensAt + ms }), aRoll(1))
+  extend(chain, [draft])
+  extend(chain, keys)
+  return withChainCommands(chain, async (commands) => {
+    const list = commands.write('voters.csv', 'name\nAda\nBen\nCy\n')
+    const out = commands.path('codes')
+    await runCommand(['credentials', 'generate', '--voters', list, '--election', uuid, '--out', out])
+    await use(commands, () => recordOf(chain, uuid).rolls.length)
+  })
+}
+
+describe('an election whose times differ from those in the file of its administrator', () => {
+  it('is shown as the chain has it to registrars who publish, check or sign its roll', () =>
+    withElection(60_000, async ({ run, path, key }) => {
+      const roll = path('codes/roll.json')
+      for (const { exitCode, stderr } of [
+        await run('roll', 'publish', uuid, roll, '--key', await key('registrar 1')),
+        await run('roll', 'check', roll, '--election', uuid),
+        await run('roll', 'sign', uuid, roll, '--key', await key('registrar 2')),
+      ]) {
+        assert.equal(exitCode, 0, stderr)
+        assert.ok(stderr.includes(name) && stderr.includes(aDraft().questions[0]!.question), stderr)
+        assert.match(stderr, /opens .*\n {2}closes .*, 1 minute later\nVoters have LESS THAN A DAY/)
+      }
+    }))
+
+  for (const [ms, rolls, title] of [
+    [DAY_MS - 1, 0, 'gets no roll if it is open for less than a day, and the registrar says no'],
+    [DAY_MS, 1, 'needs no answer if it is open for a day'],
+  ] as const)
+    it(title, () =>
+      withElection(ms, async ({ runAt, path, key }, published) => {
+        const signer = ['--key', await key('registrar 1')]
+        const { stderr } = await runAt(REFUSING, 'roll', 'publish', uuid, path('codes/roll.json'), ...signer)
+        assert.equal(published(), rolls, stderr)
+      }),
+    )
+
+  it('gets letters only with a warning that the file is not checked', () =>
+    withElection(60_000, async ({ path, write }) => {
+      const [opens, closes] = [opensAt, opensAt + 7 * DAY_MS].map((ms) => new Date(ms).toISOString())
+      const file = write('election.json', JSON.stringify({ uuid, name, opensAt: opens, closesAt: closes }))
+      const options = ['--draft', file, '--where', 'hall', '--out', path('letters.html')]
+      const { stderr } = await runCommand(['credentials', 'letters', path('codes'), ...options])
+      assert.match(stderr, /^warning: .*not checked against the network.*election show UUID --json/m)
+    }))
+
+  it('is shown at the desk with its length, and with a warning if that is short', () => {
+    const shown = (ms: number): string =>
+      termsSection(TEXTS, aDraft({ opensAt, closesAt: opensAt + ms }), 'UTC').text
+    assert.match(shown(60_000), /Voting ends.*<br>1 minute<.*less than a day/s)
+    assert.match(shown(1.5 * DAY_MS), /<br>1 day, 12 hours</)
+    assert.doesNotMatch(shown(DAY_MS), /less than a day/)
+  })
+})

@@ -50,7 +50,7 @@ describe('a device whose log-in a desk can have swapped', () => {
     forAda = await answers(await town.entry('ada', tickets))
     forOtherTickets = honest.map((answer, i) => {
       const named = { name: 'Ada', votes: '5' }
-      const facts = { ...terms, tickets: [town.ticket(1)], token: entry.token }
+      const facts = { ...terms, tickets: entry.tickets.slice(1), token: entry.token }
       const signature = toHex(sign(personBytes(facts, named), signers[i]!.privateKey))
       return { ...answer, person: { ...named, signature } }
     })

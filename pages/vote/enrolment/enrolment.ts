@@ -114,7 +114,8 @@ export async function findUnconfirmed(state: State): Promise<void> {
   if (isLatestOnRoll === undefined) return
   if (isLatestOnRoll) {
     const own = key.unconfirmed?.find(({ code }) => code === key.code)
-    return void state.keys.keep({ ...key, ...own, unconfirmed: undefined, isFound: true })
+    const isFound = key.receipts.length === 0
+    return void state.keys.keep({ ...key, ...own, unconfirmed: undefined, isFound })
   }
   for (const one of earlier)
     if (await isOnRoll(one)) {

@@ -109,7 +109,9 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
     const { isOnRoll, isStruckOff, tracker } = await voter.ballotOf({ election, credential: typed })
     if (isGone()) return
     if (!isOnRoll) return refuse(() => texts().notOnRoll)
-    visit.owner = voter.ownerOf(typed)
+    const owner = voter.ownerOf(typed)
+    if (owner !== visit.owner) memory.choices = []
+    visit.owner = owner
     askCustody(visit)
     memory.isAdmitted = !isStruckOff
     memory.isInterrupted = false

@@ -23,8 +23,10 @@ function ruleOf(texts: Texts, question: AnyQuestion): string {
   const t = texts.draft
   if (isLists(question)) return t.counted.listsRule
   if (!isNumbers(question)) return t.rule(question.min, question.max, question.blank)
-  const grades = statedMethod(question)?.grades ?? []
-  return grades.length > 0 ? t.counted.gradeRule(grades.join(', ')) : t.counted.rankRule
+  const { method, settings, grades = [] } = statedMethod(question) ?? {}
+  if (grades.length > 0) return t.counted.gradeRule(grades.join(', '))
+  if (method === 'approval' || method === 'score') return t.counted.gradeRule(`0–${settings?.most ?? 1}`)
+  return t.counted.rankRule
 }
 
 function answersHtml(question: AnyQuestion): Html {

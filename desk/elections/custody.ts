@@ -1,10 +1,11 @@
 /**
- * Tells administrators and registrars who can decrypt and how ties are decided, before they publish a draft
+ * Tells administrators and registrars who can decrypt and how ballots are counted, before they publish a draft
  * or sign its list of voters.
  */
 
-import { tieRules } from '../../client/counting/index.ts'
+import { methodText, tieRules } from '../../client/counting/index.ts'
 import { custodyOf, type Drafted } from '../../client/index.ts'
+import { exchangeIn } from '../../election/any/index.ts'
 import { type AnyQuestion, isNumbers } from '../../election/index.ts'
 import { foundersOf } from '../../office/names.ts'
 import { custodyHtml, lineHtml } from '../../office/report/custody.ts'
@@ -20,15 +21,17 @@ export async function custodySection(visit: Visit, election: Drafted): Promise<H
   const offices = (await town!.offices()).value ?? foundersOf(town!.trust)
   const texts = await custodyTexts(tag)
   return html`<h2>${texts.title}</h2>${custodyHtml(custodyOf(election, offices), custodyWords(tag, texts))}
-${await tiesHtml(visit, election.record.draft.questions)}`
+${await countingHtml(visit, election.record.draft.questions)}`
 }
 
-async function tiesHtml({ texts }: Visit, questions: readonly AnyQuestion[]): Promise<readonly Html[]> {
+async function countingHtml({ texts }: Visit, questions: readonly AnyQuestion[]): Promise<readonly Html[]> {
   if (!questions.some(isNumbers)) return []
   // The marks keep each answer's direction of writing, so that it cannot move the others.
   const words = { ...(await countWords(texts)), name: (name: string) => `\u2068${visible(name)}\u2069` }
   return questions.flatMap((question) => {
-    const rules = tieRules(question, words).map((rule) => html`<p>${lineHtml(rule)}</p>`)
-    return rules.length === 0 ? [] : [html`<h2>${foreign(question.question)}</h2>${rules}`]
+    if (!isNumbers(question) || exchangeIn([question]) !== undefined) return []
+    const lines = [methodText(question, words) ?? words.texts.noMethod, ...tieRules(question, words)]
+    const rules = lines.map((rule) => html`<p>${lineHtml(rule)}</p>`)
+    return [html`<h2>${foreign(question.question)}</h2>${rules}`]
   })
 }

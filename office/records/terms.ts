@@ -21,11 +21,13 @@ export function showTerms(draft: ElectionDraft, desk: Desk): void {
     desk.progress(`Voters have LESS THAN A DAY: it is open for ${durationText(closesAt - opensAt)}.`)
 }
 
-/** Shows the terms to a registrar who is about to sign a roll. Asks if voters have little time. */
+/** Shows the terms to a registrar who is about to sign a roll. Asks at a terminal before it goes on. */
 export async function confirmTerms({ draft, roll }: ElectionRecord, desk: Desk): Promise<void> {
   showTerms(draft, desk)
-  if (roll !== undefined || !isShortElection(draft)) return
-  if (await desk.confirms(['You are about to sign this roll. Sign only if voters have enough time.'])) return
+  if (roll !== undefined) return
+  const what =
+    'You are about to sign this roll. Sign only if voters were told the same, and have enough time.'
+  if (await desk.confirms([what])) return
   throw new OfficeError(
     'not-confirmed',
     'nothing was signed. Tell the other registrars, and ask the administrator for a new draft',

@@ -1,6 +1,7 @@
 /** An administrator drafts an election of one minute, and gives the registrar a file that says a week. */
 
 import { strict as assert } from 'node:assert'
+import { custodySection } from '../../../desk/elections/custody.ts'
 import { termsSection } from '../../../desk/elections/terms.ts'
 import { TEXTS } from '../../../desk/texts/en.ts'
 import { type ChainCommands, withChainCommands } from '../../support/chain-commands.ts'
@@ -44,7 +45,7 @@ describe('an election whose times differ from those in the file of its administr
 
   for (const [ms, rolls, title] of [
     [DAY_MS - 1, 0, 'gets no roll if it is open for less than a day, and the registrar says no'],
-    [DAY_MS, 1, 'needs no answer if it is open for a day'],
+    [DAY_MS, 0, 'gets no roll if it is open for a day at another date, and the registrar says no'],
   ] as const)
     it(title, () =>
       withElection(ms, async ({ runAt, path, key }, published) => {
@@ -62,6 +63,20 @@ describe('an election whose times differ from those in the file of its administr
       const { stderr } = await runCommand(['credentials', 'letters', path('codes'), ...options])
       assert.match(stderr, /^warning: .*not checked against the network.*election show UUID --json/m)
     }))
+
+  it('is shown at the desk with the method and the seats', async () => {
+    const extra = JSON.stringify({ type: 'PreferentialVoting', method: 'STV', seats: 3 })
+    const answers = ['A', 'B', 'C', 'D']
+    const draft = aDraft({ questions: [{ type: 'NonHomomorphic', question: 'Council', answers, extra }] })
+    const chain = aNewestChain({ trustees: draft.mandatoryTrustees })
+    extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
+    const town = {
+      offices: async () => ({ value: { ...chain.genesis, next: chain.genesis, nameOf: () => '' } }),
+    }
+    const record = recordOf(chain, uuid)
+    const { text } = await custodySection({ texts: TEXTS, town } as never, { record } as never)
+    assert.match(text, /transferable vote.*3/i)
+  })
 
   it('is shown at the desk with its length, and with a warning if that is short', () => {
     const shown = (ms: number): string =>

@@ -1,6 +1,6 @@
 /** `psephos governance`: validators decide together. Commands read the state with proofs, and sign with a validator's key. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { equalBytes, toHex } from '../../base/index.ts'
+import { durationText, equalBytes, toHex } from '../../base/index.ts'
 import type { CertifiedGovernance } from '../../client/index.ts'
 import { publicKeyOf } from '../../crypto/index.ts'
 import type { Measure, OpenMotion, TransactionOf } from '../../ledger/index.ts'
@@ -64,10 +64,24 @@ export async function runGovernanceApprove(
     requireUsableAddresses(found.measure, council.genesis.at(Number.POSITIVE_INFINITY))
     if (id.length < SAFE_ID_DIGITS) await requireMeant(id, found, connection.client, council, context)
     else for (const line of addressLines(found.measure)) context.progress(line)
+    await confirmDelay(found.measure, council, context)
     const unsigned = { kind: 'approval', validator: validator.publicKey, motion: found.id } as const
     const approval = signTransaction(connection.trust.networkId, unsigned, validator.privateKey)
     await decide(connection, approval, { ...found, decisions }, options, context)
   })
+}
+
+/** How long a decision may take to apply before `approve` warns of it. */
+const LONG_DELAY_MS = 86_400_000
+
+/** Warns of a measure that applies late, and asks at a terminal. A decision cannot be moved. */
+async function confirmDelay({ from }: Measure, { genesis }: Council, context: Context): Promise<void> {
+  const delayMs = (from - genesis.height) * genesis.next.parameters.heartbeatMs
+  if (delayMs <= LONG_DELAY_MS) return
+  context.warn(`this motion applies only from height ${from} on, in up to ${durationText(delayMs)}`)
+  if (await context.confirms(['A decision cannot be moved, and one about seats blocks others until then.']))
+    return
+  throw new OfficeError('not-confirmed', 'nothing was signed. Propose the same with an earlier height')
 }
 
 /** Runs `use` with the validator's key in the home that the options name. Fails if the network does not certify that key as a validator's. */

@@ -89,7 +89,10 @@ async function propose(
 
 /** Refuses a proposal that differs from an open one only in its height, because the two would split the approvals. Not called with `--at`. */
 function requireNew(measure: Measure, motions: readonly OpenMotion[]): void {
-  const same = motions.find((open) => isSame({ ...open.measure, from: 0 }, { ...measure, from: 0 }))
+  // A party could propose its own removal for a year from now, and would have the others sent to approve that.
+  const same = motions.find(
+    ({ measure: open }) => open.from <= measure.from && isSame({ ...open, from: 0 }, { ...measure, from: 0 }),
+  )
   if (same === undefined) return
   const id = toHex(same.id)
   throw new OfficeError(

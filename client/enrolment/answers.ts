@@ -18,8 +18,22 @@ function fieldsIn<T>(value: unknown, types: Types<T>): T | undefined {
   return isRight ? (Object.fromEntries(names.map((name) => [name, (value as Fields)[name]])) as T) : undefined
 }
 
+/** Maximum length of a desk's text, as in its settings. A longer one could push our own words off a screen. */
+const TEXT_LENGTH_MAX = 300
+
+function shortLine(text: string): string {
+  return text.slice(0, TEXT_LENGTH_MAX).replace(/[\s\p{Cc}\u2800\u3164\u115f\u1160\uffa0]+/gu, ' ')
+}
+
+/** Makes one short line of each text in these fields. */
+function withShortTexts<T extends object>(fields: T): T {
+  const short = (value: unknown): unknown => (typeof value === 'string' ? shortLine(value) : value)
+  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, short(value)])) as T
+}
+
 export function parseRefusal(json: unknown): DeskRefusal | undefined {
-  return fieldsIn<DeskRefusal>(json, { code: 'string', message: 'string' })
+  const fields = fieldsIn<DeskRefusal>(json, { code: 'string', message: 'string' })
+  return fields && withShortTexts(fields)
 }
 
 function keyIn(json: unknown): DeskKey | undefined {
@@ -52,5 +66,6 @@ export function parseNotice(json: unknown): DeskNotice | undefined {
   if (fields === undefined || key === undefined) return undefined
   const { desks, contact } = json as Fields
   if (!Array.isArray(desks) || !desks.every((one) => typeof one === 'string')) return undefined
-  return { ...fields, desks, ...(typeof contact === 'string' && { contact }), key }
+  const texts = withShortTexts({ ...fields, ...(typeof contact === 'string' && { contact }) })
+  return { ...texts, desks: desks.map(shortLine), key }
 }

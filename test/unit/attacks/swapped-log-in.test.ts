@@ -86,6 +86,12 @@ describe('a device whose log-in a desk can have swapped', () => {
     assert.equal((await handIn(forOtherTickets)).enrolledAs, 'unconfirmed')
   })
 
+  it("gets a desk's refusal as one short line, which cannot push the error off a screen", async () => {
+    const message = `no${'\u2800'.repeat(100)}\n\nYour entry is in the name of Ada.${'.'.repeat(9000)}`
+    const { refusals } = await handIn([{ code: 'unknown', message }])
+    assert.match(refusals[0]!.message, /^no Your entry is in the name of Ada\.{1,300}$/)
+  })
+
   it('still enrols but warns if no receipt comes with a name, from older desks or passed on by a cheat', async () => {
     const handed = await handIn(honest.map(({ person: _, ...receipt }) => receipt))
     assert.deepEqual([handed.hasMajority, handed.enrolledAs], [true, 'unconfirmed'])

@@ -87,6 +87,7 @@ function enrolledAs(state: State, { nonce }: Key): Child {
     person === 'unconfirmed'
       ? [element('p', { class: 'lead' }, texts.nameUnconfirmed)]
       : [
+          element('p', { dir: 'auto', translate: 'no' }, state.election.name),
           fact(texts.enrolledAs, person.name),
           fact(texts.votes, person.votes),
           element('p', {}, texts.otherName),

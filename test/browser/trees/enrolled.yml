@@ -1,6 +1,6 @@
 - main:
   - heading "You are enrolled" [level=1]
-  - paragraph: The park
+  - paragraph: The bridge
   - paragraph:
     - text: "You are enrolled as:"
     - strong: Ada

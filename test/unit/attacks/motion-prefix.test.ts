@@ -87,7 +87,11 @@ describe('two motions whose ids begin alike', () => {
       const refused = await run(['approve', id.slice(0, 16)], aPerson(''))
       assert.equal(approvals(), 1)
       assert.match(refused.stdout, /puppet 1 takes the place of registrar 1/)
-      await run(['approve', id.slice(0, 16)], aPerson('yes'))
+      // The second question is about the late height.
+      const late = await run(['approve', id.slice(0, 16)], aPerson('yes', 'no'))
+      assert.equal(approvals(), 1)
+      assert.match(late.stderr, /applies only from height 111859 on/)
+      await run(['approve', id.slice(0, 16)], aPerson('yes', 'yes'))
       assert.equal(approvals(), 2)
     }))
 

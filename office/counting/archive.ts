@@ -60,7 +60,7 @@ export function readArchivedRankings(
     ballots,
     ...(stated?.settings.seats !== undefined && { seats: stated.settings.seats }),
     ...(grades !== undefined && { grades }),
-    ...(stated !== undefined && { method: stated.method }),
+    ...(stated !== undefined && { method: stated.method, settings: stated.settings }),
     account: ['the result that the archive states; psephos audit proves it'],
     isDoubtful: false,
   })

@@ -41,7 +41,7 @@ export async function countFile(file: string, options: CountOptions, desk: Desk)
 }
 
 function settingsOf(
-  { answers, ...rankings }: Rankings,
+  { answers, ...rankings }: Rankings & Pick<CountOptions, 'method'>,
   method: Method,
   grades: readonly string[],
   options: CountOptions,
@@ -52,10 +52,13 @@ function settingsOf(
   // A single ballot with a typing error must not add grades that nobody else has.
   if (method.startsWith('majority-judgment') && grades.length === 0)
     throw usageError('name the grades, best first: --grades "Excellent, Good, Fair, Poor"')
+  // An election's own rules hold, unless an option says otherwise.
+  const stated = method === rankings.method ? rankings.settings : undefined
   return {
+    ...stated,
     answers: answers.length,
     seats: method === 'instant-runoff' ? 1 : seats,
-    looksBack: options.ties === 'earlier-rounds',
+    looksBack: options.ties === undefined ? stated?.looksBack === true : options.ties === 'earlier-rounds',
     ...(options.tieOrder !== undefined && { tieOrder: orderOf(options.tieOrder, answers) }),
     grades: grades.length,
     ...(options.points !== undefined && { most: options.points }),

@@ -1,6 +1,6 @@
 /** Rankings, grades or points as they were understood from a file. */
 import type { Refusal, Result } from '../../base/index.ts'
-import type { Ballot } from '../../election/counting/index.ts'
+import type { Ballot, CountSettings } from '../../election/counting/index.ts'
 import type { ReadOptions } from '../reading/read.ts'
 
 export interface Rankings {
@@ -14,6 +14,8 @@ export interface Rankings {
   readonly seats?: number
   /** Names of the grades, best first, if the file has them. */
   readonly grades?: readonly string[]
+  /** How the election of an archive counts its ballots. */
+  readonly settings?: CountSettings
   /** What was understood, in words. */
   readonly account: readonly string[]
   /** Whether a person should compare the account with the file before anything is counted. */

@@ -16,6 +16,7 @@ import { genesisJson, membersText } from '../founding/genesis-text.ts'
 import { MOTION_DIGITS_MIN, SAFE_ID_DIGITS } from '../limits.ts'
 import { addressLines, requireUsableAddresses } from './addresses.ts'
 import { type Council, councilJson, councilText, outcomeText, readCouncil } from './decisions.ts'
+import { defaultHeight } from './intent.ts'
 import { requireMeant } from './short-id.ts'
 
 export interface DecideOptions extends NetworkOptions {
@@ -71,16 +72,14 @@ export async function runGovernanceApprove(
   })
 }
 
-/** How long a decision may take to apply before `approve` warns of it. */
-const LONG_DELAY_MS = 86_400_000
-
-/** Warns of a measure that applies late, and asks at a terminal. A decision cannot be moved. */
-async function confirmDelay({ from }: Measure, { genesis }: Council, context: Context): Promise<void> {
-  const delayMs = (from - genesis.height) * genesis.next.parameters.heartbeatMs
-  if (delayMs <= LONG_DELAY_MS) return
-  context.warn(`this motion applies only from height ${from} on, in up to ${durationText(delayMs)}`)
-  if (await context.confirms(['A decision cannot be moved, and one about seats blocks others until then.']))
-    return
+/** Warns of a measure that applies later than by default, and asks at a terminal. Only an upgrade can be moved. */
+async function confirmDelay(measure: Measure, { genesis }: Council, context: Context): Promise<void> {
+  const { from } = measure
+  if (measure.kind === 'upgrade' || from <= defaultHeight(genesis.height, genesis.next)) return
+  const delay = durationText((from - genesis.height) * genesis.next.parameters.heartbeatMs)
+  context.warn(`this motion applies only from height ${from} on, in about ${delay} on a quiet network`)
+  const what = "It cannot be moved. If it changes a validator's seat, no other seat can change until then."
+  if (await context.confirms([what])) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Propose the same with an earlier height')
 }
 

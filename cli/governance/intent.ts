@@ -139,6 +139,11 @@ export function parameterOf(name: keyof Parameters, value: number, { parameters 
     : ok({ kind: 'parameters', values: { [name]: value } })
 }
 
+/** Returns the height of a measure that leaves the other validators time to approve it. */
+export function defaultHeight(height: number, next: Genesis): number {
+  return height + 1 + (1 + APPROVAL_NOTICES) * noticeBlocks(next)
+}
+
 /** Adds the height to a measure: the given one, or one that leaves the other validators time to approve. */
 export function scheduled(
   intent: Intent,
@@ -148,7 +153,7 @@ export function scheduled(
 ): Result<Measure, IntentRefusal> {
   const notice = noticeBlocks(next)
   const first = height + 1 + notice
-  const from = at ?? first + APPROVAL_NOTICES * notice
+  const from = at ?? defaultHeight(height, next)
   if (from < first)
     return refuse(
       'measure-invalid',

@@ -29,6 +29,7 @@ export const DRAFT: Texts['draft'] = {
     gradesHint: 'كل تقدير في سطر. تفوز الإجابة صاحبة أفضل تقدير أوسط.',
     usualGrades: ['ممتاز', 'جيد', 'مقبول', 'ضعيف'],
     rankRule: 'رتّب الإجابات، بقدر ما تشاء.',
+    bestGrade: 'التقدير الأول هو الأفضل.',
     gradeRule: (grades) => `أعطِ كل إجابة تقديرًا: ${grades}.`,
     listsRule: 'اختر قائمة واحدة، ومرشحًا واحدًا منها على الأقل.',
     published:

@@ -7,7 +7,7 @@
           - /url: "#answer-2"
   - group "Question 2 of 3 How good are these days for the regatta?":
     - heading "Question 2 of 3 How good are these days for the regatta?" [level=1]
-    - paragraph: Choose a grade for every answer.
+    - paragraph: Choose a grade for every answer. The first grade counts as the best.
     - paragraph: Choose a grade for every answer before you continue.
     - group "Saturday 5 June":
       - text: Saturday 5 June

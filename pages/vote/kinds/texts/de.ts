@@ -14,7 +14,7 @@ export const TEXTS: Texts = {
   rankingsPublic:
     'Nach der Abstimmung werden alle Reihenfolgen ohne Namen veröffentlicht. Wer von Ihnen eine ungewöhnliche verlangt hat, könnte sie wiedererkennen.',
 
-  grade: 'Geben Sie jeder Antwort eine Note.',
+  grade: 'Geben Sie jeder Antwort eine Note. Die erste Note zählt als die beste.',
   noGrades: 'Geben Sie jeder Antwort eine Note, bevor Sie weitergehen.',
   noGrade: 'Diese Antwort hat noch keine Note.',
   points: (most) => `Geben Sie jeder Antwort 0 bis ${most} Punkte. Mehr Punkte sind besser.`,

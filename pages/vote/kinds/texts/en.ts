@@ -14,7 +14,7 @@ export const TEXTS = {
     'After the vote, all rankings are published without names, so somebody who asked you for an unusual one could recognise it.',
 
   // ---- grades and points ----
-  grade: 'Choose a grade for every answer.',
+  grade: 'Choose a grade for every answer. The first grade counts as the best.',
   noGrades: 'Choose a grade for every answer before you continue.',
   noGrade: 'This answer has no grade yet.',
   points: (most: number) => `Give each answer from 0 to ${most} points. More points are better.`,

@@ -14,7 +14,7 @@ export const TEXTS: Texts = {
   rankingsPublic:
     'Después de la votación se publican todos los órdenes sin nombres. Si alguien le ha pedido uno poco común, podría reconocerlo.',
 
-  grade: 'Dé una calificación a cada respuesta.',
+  grade: 'Dé una calificación a cada respuesta. La primera calificación cuenta como la mejor.',
   noGrades: 'Dé una calificación a cada respuesta antes de continuar.',
   noGrade: 'Esta respuesta todavía no tiene calificación.',
   points: (most) => `Dé a cada respuesta de 0 a ${most} puntos. Cuantos más puntos, mejor.`,

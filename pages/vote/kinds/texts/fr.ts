@@ -14,7 +14,7 @@ export const TEXTS: Texts = {
   rankingsPublic:
     'Après le vote, tous les classements sont publiés sans les noms : si quelqu’un vous a demandé un classement inhabituel, il pourrait le reconnaître.',
 
-  grade: 'Donnez une mention à chaque réponse.',
+  grade: 'Donnez une mention à chaque réponse. La première mention compte comme la meilleure.',
   noGrades: 'Donnez une mention à chaque réponse avant de continuer.',
   noGrade: 'Cette réponse n’a pas encore de mention.',
   points: (most) =>

@@ -132,7 +132,7 @@ describe('the file of a draft', () => {
     ])
     const preview = draftPreview(draft, 'UTC').join('\n')
     assert.match(preview, /rank the answers; counted by STV, 2 seats/)
-    assert.match(preview, /give each answer a grade: Good, Poor/)
+    assert.match(preview, /give each answer a grade: Good, Poor; "Good" counts as the best/)
     assert.match(preview, /choose one list, and at least one candidate of it/)
     assert.match(preview, /everybody can see each ranking/)
   })

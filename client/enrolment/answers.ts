@@ -33,7 +33,8 @@ function withShortTexts<T extends object>(fields: T): T {
 
 export function parseRefusal(json: unknown): DeskRefusal | undefined {
   const fields = fieldsIn<DeskRefusal>(json, { code: 'string', message: 'string' })
-  return fields && withShortTexts(fields)
+  // Programs use the code as their own, so it must not be a sentence.
+  return fields && /^[a-z-]{1,40}$/.test(fields.code) ? withShortTexts(fields) : undefined
 }
 
 function keyIn(json: unknown): DeskKey | undefined {

@@ -102,7 +102,7 @@ export async function admit(visit: Visit, typed: string): Promise<void> {
   document.getElementById('progress')?.removeAttribute('hidden')
   frame.say(texts().checkingCode)
   const { step } = visit
-  const isGone = (): boolean => visit.step !== step
+  const isGone = (): boolean => visit.step !== step || memory.typed !== typed
   try {
     const election = electionOf(visit).uuid
     const voter = await visit.voter()

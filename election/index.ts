@@ -149,7 +149,7 @@ export {
   publicCredentialsJson,
 } from './roll.ts'
 export type { FlatRoll } from './roll-pieces.ts'
-export { createSeal, type SealedLine, type SealedRegister, verifySeal } from './seal.ts'
+export { createSeal, rollDigest, type SealedLine, type SealedRegister, verifySeal } from './seal.ts'
 export {
   addBallots,
   addToTally,

@@ -20,11 +20,21 @@ export interface SealedLine {
 export interface SealedRegister {
   readonly uuid: string
   readonly isWeighted: boolean
+  /** What {@link rollDigest} returns for that roll. */
+  readonly roll: string
   readonly lines: readonly SealedLine[]
 }
 
 const WEIGHT_DIGITS = 32
 const POINTS_AT_ONCE = 8192
+
+/** Returns a digest of the credentials of a roll, in any order, and of the votes that each one has. */
+export function rollDigest(entries: readonly { credential: Uint8Array; weight: bigint }[]): string {
+  const hashes = entries.map(({ credential, weight }) =>
+    sha256Hex(`seal-entry|${toHex(credential)}|${weight}`),
+  )
+  return sha256Hex(`seal-roll|${hashes.sort().join('')}`)
+}
 
 /** Seals a register. `secretAt` returns the secret of the credential in a line. */
 export function createSeal(
@@ -56,9 +66,9 @@ export function verifySeal(register: SealedRegister, seal: Uint8Array): boolean 
   return verifyKnowledge(key, proof, sealText(digest))
 }
 
-function digestOf({ uuid, isWeighted, lines }: SealedRegister): string {
+function digestOf({ uuid, isWeighted, roll, lines }: SealedRegister): string {
   const hashes = lines.map(({ credential, owner }) => sha256Hex(`seal-line|${toHex(credential)}|${owner}`))
-  return sha256Hex(`seal-lines|${uuid}|${Number(isWeighted)}|${hashes.sort().join('')}`)
+  return sha256Hex(`seal-lines|${uuid}|${Number(isWeighted)}|${roll}|${hashes.sort().join('')}`)
 }
 
 function weightOf(digest: string, credential: Uint8Array): bigint {

@@ -47,11 +47,16 @@ export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
   return turns.take(() => switchTo(folder, hash))
 }
 
-/** Uses the codes of the accepted roll, if the desk has them, and deletes the sets that are not in use. */
+/**
+ * Uses the codes of the accepted roll and deletes the other sets. If no set is for that roll, all stay,
+ * because it may have the credentials of one of them.
+ */
 export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promise<void> {
   return turns.take(async () => {
     if ((await folder.journal.read()).codeSets === undefined) return
-    await switchTo(folder, (await setOf(folder, acceptedHash)) ?? acceptedHash)
+    const accepted = await setOf(folder, acceptedHash)
+    if (accepted === undefined) return
+    await switchTo(folder, accepted)
     const { codeSets = {} } = await folder.journal.read()
     for (const hash of Object.keys(codeSets))
       await rm(directoryOf(folder, hash), { recursive: true, force: true })

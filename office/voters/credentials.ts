@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { toHex } from '../../base/index.ts'
 import { letterLink } from '../../client/index.ts'
 import type { RollEntry } from '../../election/index.ts'
-import { isUuid, publicCredentialsJson } from '../../election/index.ts'
+import { isUuid, publicCredentialsJson, rollDigest } from '../../election/index.ts'
 import { type Desk, slowProgress } from '../desk.ts'
 import { usageError } from '../error.ts'
 import { fileName, makePrivateDirectory, writeNewFile } from '../files.ts'
@@ -280,7 +280,8 @@ function sealOf(
   const lines = voters.map(({ name, id = '', email = '' }, i) =>
     sealedLine({ name, id: hasId ? id : '', email: hasEmail ? email : '' }, pointAt(points, i)),
   )
-  return sealCell({ uuid, isWeighted, lines }, credentials)
+  const roll = rollDigest(entriesOf(voters, { credentials, points }))
+  return sealCell({ uuid, isWeighted, roll, lines }, credentials)
 }
 
 /** Maps one element at a time, so that the results need no memory together. */

@@ -2,7 +2,7 @@
 import { toHex } from '../../base/index.ts'
 import type { Client } from '../../client/index.ts'
 import { exchangeIn } from '../../election/any/index.ts'
-import type { RollEntry } from '../../election/index.ts'
+import { type RollEntry, rollDigest } from '../../election/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, orFail, usageError } from '../error.ts'
@@ -103,9 +103,10 @@ export async function compareWithList(
   const { own: registers, given } = splitRegisters(all, hash, others, list, signer)
   const found = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
   const proofs = read.map((one) => one.proven())
-  for (const [i, { people }] of read.entries())
-    if (registers.includes(people))
-      requireOwnRoll(roll, uuid, proofs[i], people.length, !exchange && !record?.roll)
+  const own = proofs.filter((_, i) => registers.includes(all[i]!))
+  const isOpen = !exchange && !record?.roll
+  for (const [i, people] of all.entries())
+    if (registers.includes(people)) requireOwnRoll(roll, uuid, proofs[i], people.length, isOpen)
   const people = found.voters
   const holders = exchange && {
     uuid,
@@ -124,6 +125,7 @@ export async function compareWithList(
       signer !== undefined,
       desk,
     )
+  if (isOpen) await judgeParts(own, signer !== undefined, desk)
   if (signer !== undefined && record !== undefined) {
     if (record.roll === undefined) await requireConsent(found, desk)
     const fingerprints = registers.map((register) => fingerprintOf(register, signer.pen))
@@ -134,8 +136,8 @@ export async function compareWithList(
 }
 
 /**
- * Fails if a sealed register was made for another election, or for the same credentials in the other form.
- * Once a roll is accepted, its form no longer matters.
+ * Fails if a sealed register was made for another election, or for the same credentials in the other form
+ * or with other weights. Once a roll is accepted, only the election matters.
  */
 function requireOwnRoll(
   { file, entries, isWeighted }: ComparedRoll,
@@ -149,12 +151,30 @@ function requireOwnRoll(
       'register-unfit',
       `the register was made for election ${sealed?.uuid}, so its codes cannot vote in ${uuid}. Ask for new codes`,
     )
-  if (comparesForm && lines === entries.length && (sealed?.isWeighted ?? isWeighted) !== isWeighted)
+  if (!comparesForm || lines !== entries.length || sealed?.roll === undefined) return
+  if (sealed.isWeighted !== isWeighted || sealed.roll !== rollDigest(entries))
     throw new OfficeError(
       'register-unfit',
       `${file} is a changed copy of the roll that the register was made for. ` +
         'Take roll.json from the registrar who made the codes',
     )
+}
+
+/** Warns if a sealed register is only a part of a roll, unless the rest are entries of voters. */
+async function judgeParts(
+  proofs: readonly (Partial<SealedFor> | undefined)[],
+  signs: boolean,
+  desk: Desk,
+): Promise<void> {
+  const sealed = proofs.filter((proof) => proof?.roll !== undefined)
+  const unproven = proofs.filter((proof) => proof === undefined)
+  if (sealed.length === 0 || sealed.length + unproven.length === 1) return
+  desk.warn(
+    'NOT CHECKED: a sealed register covers only a part of this roll, so its codes may be outdated. ' +
+      'Ask the registrar who made them whether it will send them for this roll.',
+  )
+  if (signs && !(await desk.confirms(['You are about to sign a roll that was put together from parts.'])))
+    throw new OfficeError('not-confirmed', 'nothing was signed. Ask the registrar who made the codes')
 }
 
 /** Warns of registers that anybody could have written, and asks before one is used for a signature. */

@@ -16,8 +16,8 @@ import { type Person, personKey } from './directory.ts'
 /** The heading of the column. */
 export const SEAL_COLUMN = 'seal'
 
-/** The uuid, whether the roll has weights, and the proof. */
-const CELL = /^seal:([^:]+):([01]):([^:]+)$/
+/** The uuid, whether the roll has weights, its digest, and the proof. */
+const CELL = /^seal:([^:]+):([01]):([\da-f]{64}):([^:]+)$/
 
 /** The roll that a sealed register was made for. */
 export type SealedFor = Omit<SealedRegister, 'lines'>
@@ -29,15 +29,15 @@ export function sealedLine(person: Person, credential: Uint8Array): SealedLine {
 
 /** Returns the cell with the seal. `credentials` are the private ones, in the order of the lines. */
 export function sealCell(register: SealedRegister, credentials: readonly string[]): string {
-  const { uuid, isWeighted } = register
+  const { uuid, isWeighted, roll } = register
   const seal = createSeal(register, (i) => credentialSecret(uuid, credentials[i]!), systemRandom)
-  return `seal:${uuid}:${Number(isWeighted)}:${toBase64(seal)}`
+  return `seal:${uuid}:${Number(isWeighted)}:${roll}:${toBase64(seal)}`
 }
 
 /** Returns what a cell says about the roll, if it has the seal of these lines. */
 export function openSeal(lines: readonly SealedLine[], cell: string): SealedFor | undefined {
-  const [, uuid = '', weighted, proof = ''] = CELL.exec(cell) ?? []
-  const sealedFor = { uuid, isWeighted: weighted === '1' }
+  const [, uuid = '', weighted, roll = '', proof = ''] = CELL.exec(cell) ?? []
+  const sealedFor = { uuid, isWeighted: weighted === '1', roll }
   const seal = fromBase64(proof)
   return seal !== undefined && verifySeal({ ...sealedFor, lines }, seal) ? sealedFor : undefined
 }

@@ -328,7 +328,12 @@ export function commandFiles(): readonly Target[] {
         name: 'seal of a register',
         covers: 'office/voters/seal.ts openSeal',
         form: 'text',
-        samples: [sealCell({ uuid: 'aaaaaaaaaaaaaa', isWeighted: false, lines: SEALED_LINES }, CREDENTIALS)],
+        samples: [
+          sealCell(
+            { uuid: 'aaaaaaaaaaaaaa', isWeighted: false, roll: '0'.repeat(64), lines: SEALED_LINES },
+            CREDENTIALS,
+          ),
+        ],
       },
       (text) => openSeal(SEALED_LINES, text),
     ),

@@ -3,6 +3,9 @@ import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../../base/index.ts'
+import { PLACES } from '../../../desk/afterwards/places.ts'
+import { ElectionFolder } from '../../../desk/folder/election.ts'
+import { settleCodes } from '../../../desk/voters/code-sets.ts'
 import { splitRoll, type Transaction, withStep } from '../../../ledger/index.ts'
 import type { Stepped } from '../../../ledger/steps.ts'
 import { readLetters } from '../../../office/letters/letters.ts'
@@ -192,6 +195,22 @@ describe('a registrar that has a copy with weights of 1 accepted', () => {
       { protocolVersion: 4, sent },
     )
   })
+})
+
+describe("a registrar that has a roll accepted which is none of the desk's", () => {
+  it('does not make the desk delete any codes, and all are found when the election is put away', () =>
+    atADesk(
+      async ({ chain, browser, folder }) => {
+        await correctTheRoll(chain, browser)
+        const election = new ElectionFolder({ path: folder } as never, uuid)
+        const before = await readdir(election.path)
+        await settleCodes(election, '0'.repeat(64))
+        assert.deepEqual(await readdir(election.path), before)
+        const found = (await PLACES.codes.find(election.path)).join()
+        assert.match(found, /credentials\.csv.*credentials\.roll-/)
+      },
+      { protocolVersion: 4 },
+    ))
 })
 
 describe('a registrar that signs a roll so that its author cannot replace it', () => {

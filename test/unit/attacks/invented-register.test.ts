@@ -51,8 +51,9 @@ async function made(folder: string, more = {}) {
 
 /** Exchanges the first two credentials of a text. */
 function swapped(text: string): string {
-  const [first, second] = text.match(/\b[\da-f]{64}\b/g)!
-  return text.replace(/\b[\da-f]{64}\b/g, (one) => (one === first ? second! : one === second ? first : one))
+  const credential = /\b[\da-f]{64}\b(?!:)/g
+  const [first, second] = text.match(credential)!
+  return text.replace(credential, (one) => (one === first ? second! : one === second ? first : one))
 }
 
 const unsealed = (text: string): string => text.replace(/,(seal.*)?$/gm, '')
@@ -103,6 +104,33 @@ describe('a registrar without the codes', () => {
         assert.match(copied.stderr, /error: .* is a changed copy of the roll/)
         const moved = await run('roll', 'check', files.roll, '--election', other.uuid, ...given)
         assert.match(moved.stderr, /error: .*its codes cannot vote in AnotherVote27x/)
+      })
+    }))
+
+  it('cannot fit outdated codes to a corrected list without an error or a warning', () =>
+    inTemporaryDirectory(async (folder) => {
+      const chain = aNewestChain()
+      b.extend(chain, [b.aPreparation(chain.networkId, draft, b.aRoll(2)).draft])
+      await withChainCommands(chain, async ({ run, write }) => {
+        const codes = async (name: string, lines: string) => {
+          const voters = write(`${name}.csv`, `name,weight\n${lines}`)
+          const out = join(folder, name)
+          const { roll, files } = await generateCredentials({ voters, election, out }, aDesk())
+          return { entries: (await readRoll(roll)).entries, register: files.register }
+        }
+        const check = async (entries: typeof old.entries, lines: string, ...registers: string[]) => {
+          const roll = write('roll.json', publicCredentialsJson(entries, true))
+          const voters = write('new.csv', `name,weight\n${lines}`)
+          const given = ['--election', election, '--voters', voters, '--register', ...registers]
+          return (await run('roll', 'check', roll, ...given)).stderr
+        }
+        const [old, more] = [await codes('old', 'Ada,1\nBen,2\n'), await codes('more', 'Cy,2\n')]
+        assert.doesNotMatch(await check(old.entries, 'Ada,1\nBen,2\n', old.register), /error|NOT CHECKED/)
+        const heavier = old.entries.map((one) => (one.weight === 2n ? { ...one, weight: 3n } : one))
+        assert.match(await check(heavier, 'Ada,1\nBen,3\n', old.register), /error: .* is a changed copy/)
+        const longer = [...old.entries, ...more.entries]
+        const said = await check(longer, 'Ada,1\nBen,2\nCy,2\n', old.register, more.register)
+        assert.match(said, /warning: .*only a part of this roll/)
       })
     }))
 

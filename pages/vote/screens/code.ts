@@ -44,6 +44,8 @@ export function codeField(
       memory.typed = field.value
       memory.isFromLink = false
       memory.isAdmitted = false
+      // The look-up of the code before, if there is one, no longer counts.
+      document.getElementById('progress')?.setAttribute('hidden', '')
       forgetBallot(memory)
     },
   })

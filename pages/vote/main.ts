@@ -91,8 +91,8 @@ function follow(hash: string): Promise<void> {
     if (isFromLogIn(hash)) return (await loadedEnrolment()).takeLogIn(hash)
     const parsed = (await loaded()).parseLetterLink(hash)
     // Without a complete code, a link still names its election.
-    // Anybody can make a link, so only what can be the beginning of a code gets into the field.
-    const [, code = ''] = /^#[^/]*\/([A-Za-z0-9-]{0,25})$/.exec(hash) ?? []
+    // Anybody can make a link, so only what is grouped like a code gets into the field.
+    const [, code = ''] = /^#[^/]*\/((?:\w{5,6}-){0,3}\w{0,6})$/.exec(hash) ?? []
     visit.memory.typed = parsed.ok ? parsed.value.code : code
     visit.memory.isFromLink = visit.memory.typed !== ''
     return parsed.ok ? parsed.value.election : namedElection(hash)

@@ -24,7 +24,8 @@ function ruleOf(texts: Texts, question: AnyQuestion): string {
   if (isLists(question)) return t.counted.listsRule
   if (!isNumbers(question)) return t.rule(question.min, question.max, question.blank)
   const { method, settings, grades = [] } = statedMethod(question) ?? {}
-  if (grades.length > 0) return `${t.counted.gradeRule(grades.join(', '))} ${t.counted.bestGrade}`
+  if (grades.length > 0)
+    return `${t.counted.gradeRule(grades.join(', '))} ${t.counted.bestGrade} (${grades[0]})`
   if (method === 'approval' || method === 'score') return t.counted.gradeRule(`0–${settings?.most ?? 1}`)
   return t.counted.rankRule
 }

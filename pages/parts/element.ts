@@ -34,12 +34,17 @@ export function present(children: readonly Child[]): readonly (Node | string)[] 
 
 /** A text that an administrator wrote, after its certified translation if there is one. Browsers do not translate it, and it has its own direction. */
 export function foreign(text: string): HTMLElement {
-  const original = element('span', { dir: 'auto', translate: 'no' }, text)
+  const original = element('span', { dir: 'auto', translate: 'no' }, inOrder(text))
   const translation = translationOf(text)
   if (translation === undefined) return original
   original.className = 'original'
-  const translated = element('span', { dir: 'auto', lang: translation.language }, translation.text)
+  const translated = element('span', { dir: 'auto', lang: translation.language }, inOrder(translation.text))
   return element('span', { class: 'translated' }, translated, ' ', original)
+}
+
+/** Removes the controls that reorder a text, so that voters read it as registrars and the result show it. */
+export function inOrder(text: string): string {
+  return text.replace(/[\u202a-\u202e\u2066-\u2069]/g, '')
 }
 
 /** A button. While what it does has not ended, a second click does nothing. */

@@ -9,7 +9,7 @@ import {
   tieRules,
 } from '../../../client/counting/index.ts'
 import { exchangeIn, type NumbersQuestion } from '../../../election/any/index.ts'
-import { type Attributes, element } from '../../parts/element.ts'
+import { type Attributes, element, inOrder } from '../../parts/element.ts'
 import { localeOf } from '../../parts/languages.ts'
 import { translationOf } from '../../parts/original.ts'
 import type { Words } from '../words.ts'
@@ -61,7 +61,7 @@ function translated(name: string): string {
 
 /** Drops a text's own marks of direction, with which it could change the order of the names after it. */
 function isolated(text: string): string {
-  return `\u2068${text.replace(/[\u202a-\u202e\u2066-\u2069]/g, '').replace(/[\n\x85\u2029]/g, ' ')}\u2069`
+  return `\u2068${inOrder(text).replace(/[\n\x85\u2029]/g, ' ')}\u2069`
 }
 
 function partElements(part: CountPart, texts: CountTexts): readonly HTMLElement[] {

@@ -1,0 +1,14 @@
+import { strict as assert } from 'node:assert'
+import { foreign } from '../../../pages/parts/element.ts'
+
+describe('an administrator that turns the words of an answer round with controls of direction', () => {
+  after(() => Reflect.deleteProperty(globalThis, 'document'))
+
+  it('has voters read them in the stored order, as registrars do', () => {
+    const shown: unknown[] = []
+    const append = (...parts: unknown[]): unknown => shown.push(...parts)
+    Object.assign(globalThis, { document: { createElement: () => ({ setAttribute: () => {}, append }) } })
+    foreign('\u202e\u2066Ann\u2069 \u2066instead of\u2069 \u2066Bob\u2069\u202c')
+    assert.deepEqual(shown, ['Ann instead of Bob'])
+  })
+})

@@ -12,6 +12,8 @@ import { ROLL_BYTES_MAX } from '../../office/limits.ts'
 import { readRoll } from '../../office/voters/roll.ts'
 import { isRollOf } from '../../office/voters/roll-forms.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
+import { versionOf } from '../folder/json-file.ts'
+import { useAddresses } from './newer-addresses.ts'
 
 /** Digits of a roll's hash in the name of its directory. Paths on Windows must be short. */
 const NAME_DIGITS = 16
@@ -48,14 +50,20 @@ export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
 }
 
 /**
- * Uses the codes of the accepted roll and deletes the other sets. If no set is for that roll, all stay,
- * because it may have the credentials of one of them.
+ * Uses the codes of the accepted roll, with the addresses of the newest list, and deletes the other sets.
+ * If no set is for that roll, all stay, because it may have the credentials of one of them.
  */
 export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promise<void> {
   return turns.take(async () => {
-    if ((await folder.journal.read()).codeSets === undefined) return
+    const { codeSets: lists, voters: newest } = await folder.journal.read()
+    if (lists === undefined) return
     const accepted = await setOf(folder, acceptedHash)
     if (accepted === undefined) return
+    // This comes first, because the journal forgets the newest list in the switch.
+    if (newest !== undefined && versionOf(newest) !== versionOf(lists[accepted])) {
+      const aside = directoryOf(folder, accepted)
+      await useAddresses(folder, (await exists(aside)) ? aside : folder.credentials, newest)
+    }
     await switchTo(folder, accepted)
     const { codeSets = {} } = await folder.journal.read()
     for (const hash of Object.keys(codeSets))

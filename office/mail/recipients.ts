@@ -42,7 +42,10 @@ export async function readRecipients(
     last.forget()
     return []
   }
-  const recipients = await last.read([path], () => readRegister(path))
+  // The desk writes this file if its list of voters is newer than the register.
+  const newer = join(directory, 'register-for-mails.csv')
+  const source = (await exists(newer)) ? newer : path
+  const recipients = await last.read([source], () => readRegister(source))
   if (corrected.size === 0) return recipients
   return recipients.map((one) => {
     const address = corrected.get(one.voter)

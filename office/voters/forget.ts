@@ -18,6 +18,7 @@ const REGISTERS: readonly string[] = [
   'register.xlsx',
   'reserve-register.csv',
   'reserve-register.xlsx',
+  'register-for-mails.csv',
 ]
 const LOST_REGISTER =
   '  Voters who vote on paper cannot be struck off, because nobody knows which entry of the roll is theirs (--keep-register keeps register.csv).\n'

@@ -1,0 +1,71 @@
+/** The clerk corrects addresses, and another registrar has the roll of the old list accepted. */
+import { strict as assert } from 'node:assert'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { PLACES } from '../../../desk/afterwards/places.ts'
+import { splitRoll, withStep } from '../../../ledger/index.ts'
+import { readRecipients } from '../../../office/mail/recipients.ts'
+import { readCredentials } from '../../../office/voters/credentials-file.ts'
+import { readRoll } from '../../../office/voters/roll.ts'
+import { atADesk, PASSPHRASE as passphrase } from '../../support/desk.ts'
+import * as builders from '../../support/ledger-builders.ts'
+
+const { aDraft, aPreparation, aRoll, aTrustee, extend, keyOf, recordOf, signed } = builders
+
+const HEADING = 'name,number,email,address\n'
+const OLD = `${HEADING}Ada,1,a@old.org,Old A\nBen,2,b@old.org,Old B\nCy,3,c@old.org,Old C\nDi,4,,Old D\n`
+/** Ben has left, Cy has his number, and the name of Di is corrected. */
+const NEW = `${HEADING}Dina,4,d@new.org,New D\nAda,1,a@new.org,New A\nCy,2,c@new.org,New C\n`
+
+describe('a registrar that has the roll of an outdated list accepted', () => {
+  it('does not make the desk send letters and e-mails to addresses that the clerk has corrected', () =>
+    atADesk(
+      async ({ chain, browser, folder }) => {
+        const draft = aDraft({
+          registrars: [1, 2, 3].map((n) => keyOf(`registrar ${n}`)),
+          registrarThreshold: 2,
+          mandatoryTrustees: [],
+          trustees: [aTrustee('trustee 1')],
+          trusteeThreshold: 1,
+          closesAt: Date.now() + 3_000_000,
+        })
+        const election = draft.uuid
+        extend(chain, [aPreparation(chain.networkId, draft, aRoll(3), false).draft])
+        const bring = async (list: string): Promise<void> => {
+          const { text } = await browser.send('voters', { election, does: 'bring', list: Buffer.from(list) })
+          const seen = /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
+          await browser.send('voters', { election, does: 'take', seen, passphrase })
+        }
+        const directory = join(folder, 'elections', election, 'credentials')
+        const holders = async () => {
+          const read = readCredentials(await readFile(join(directory, 'credentials.csv')))
+          assert.ok(read.ok)
+          return read.value
+        }
+        const lasting = async () => [
+          (await holders()).map(({ name, id, credential }) => [name, id, credential]),
+          await readFile(join(directory, 'register.csv'), 'utf8'),
+        ]
+        await bring(OLD)
+        await browser.send('codes', { election, passphrase })
+        const before = await lasting()
+        const { entries, hash: rollHash } = await readRoll(join(directory, 'roll.json'))
+        await bring(NEW)
+        const [chunk] = splitRoll(election, keyOf('registrar 2'), entries, false)
+        extend(chain, [signed(chain.networkId, withStep(recordOf(chain, election), chunk!), 'registrar 2')])
+        for (const name of ['registrar 2', 'registrar 3']) {
+          const body = { kind: 'rollSignature', uuid: election, registrar: keyOf(name), rollHash } as const
+          extend(chain, [signed(chain.networkId, withStep(recordOf(chain, election), body), name)])
+        }
+        await browser.send('codes', { election, passphrase })
+
+        assert.deepEqual(await lasting(), before)
+        const streets = (await holders()).map(({ columns }) => columns.address)
+        assert.deepEqual(streets, ['New A', 'Old B', 'New C', 'New D'])
+        const mails = (await readRecipients(directory)).map(({ address }) => address)
+        assert.deepEqual(mails, ['a@new.org', 'b@old.org', 'c@new.org', 'd@new.org'])
+        assert.match((await PLACES.register.find(join(directory, '..'))).join(), /register-for-mails/)
+      },
+      { protocolVersion: 4, registrars: 3 },
+    ))
+})

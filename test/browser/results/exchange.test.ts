@@ -77,11 +77,11 @@ describe('the pages of a network with an exchange', function () {
     await page.getByText('This election is being prepared.').waitFor()
   })
 
-  it('lead from the address of an exchange to the election itself, and say when letters are exchanged', async () => {
+  it('lead from the address of an exchange to the election itself, and promise no reserve that is not needed', async () => {
     const [, reserve] = town.exchanges
     const start = await textOf(`index.html#${reserve?.uuid}/`, 'The bridge')
     assert.match(start, /About the bridge over the river/)
-    assert.match(start, /You can exchange your letter from/)
+    assert.match(start, /Letters can no longer be exchanged/)
     assert.equal(await page.getByRole('button', { name: 'Start' }).count(), 0)
   })
 })

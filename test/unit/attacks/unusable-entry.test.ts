@@ -44,7 +44,14 @@ describe('an unusable entry', () => {
 
   it('removes no good entry if it is later, or if that has a proof for another nonce', () => {
     const late = ['nonce', 'other'].map((nonce) => entry(MAX, 6000, [0, 1, 2], { ...UNUSABLE, nonce }))
-    const early = entry(MAX, 1000, [0, 1, 2], { ...UNUSABLE, nonce: 'other' })
+    const early = entry(MAX, 1000, [0, 1, 2], { ...UNUSABLE, nonce: 'other', listed: ['ticket 1'] })
     for (const bad of [...late, early]) assert.deepEqual(onRoll(entry(ADA, 2000, [0]), bad), ['Ada'])
+  })
+
+  it('removes a later entry whose ticket for other votes it lists, and the report names both people', () => {
+    const early = entry(MAX, 1000, [0, 1, 2], { ...UNUSABLE, nonce: 'other' })
+    const { standing, faults } = standingEntries([entry(ADA, 2000, [0]), early], 3)
+    assert.deepEqual(standing, [])
+    assert.deepEqual(faults.find(({ code }) => code === 'key-shared')?.people, ['Ada', 'Max'])
   })
 })

@@ -66,7 +66,7 @@ async function anOpenVote({ browser, chain, folder }: DeskScene): Promise<(voter
 /** The public credentials of the voters, in the order of the list. */
 async function credentialsOf({ folder }: DeskScene): Promise<readonly string[]> {
   const register = await readFile(join(folder, 'elections', election, 'credentials/register.csv'), 'utf8')
-  return register.match(/[0-9a-f]{64}/g) ?? []
+  return register.match(/(?<!:)\b[0-9a-f]{64}\b/g) ?? []
 }
 
 /** A registrar's list with one voter. */

@@ -84,10 +84,16 @@ function screenOf(visit: Visit, election: ElectionVisit): Screen {
     title,
     back,
     body: html`${reading.problem && html`<p class="panel">${reading.readAt ? t.asOf(timeText(texts, reading.readAt, now)) : t.ownFiles}</p>`}
+${outdatedListHtml(texts, election)}
 ${next === undefined ? html`<p>${t.nothing}</p>` : html`<p><a class="button" href="${linkTo(PAGES[next.id]!, { election: uuid })}">${t.next}: ${t.tasks[next.id]}</a></p>`}
 ${mayLogIn(situation) ? html`<p>${texts.enrolment.ifLogIn} ${evidence}</p>` : undefined}
 ${parts}`,
   }
+}
+
+/** Warns that an earlier list of voters counts; nothing if the newest one does. */
+function outdatedListHtml({ elections }: Visit['texts'], { journal }: ElectionVisit): Html | undefined {
+  return journal.isListOutdated ? html`<p class="panel">${elections.outdatedList}</p>` : undefined
 }
 
 function row(visit: Visit, election: ElectionVisit, task: Task): Html {

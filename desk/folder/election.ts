@@ -50,6 +50,8 @@ export interface Journal {
   readonly offered?: Omit<StoredList, 'voters'> | undefined
   /** The list of each set of codes, by the hash of its roll; see `voters/code-sets.ts`. */
   readonly codeSets?: Readonly<Record<string, StoredList>> | undefined
+  /** Whether the accepted roll is that of an earlier list than the clerk's newest one. */
+  readonly isListOutdated?: boolean | undefined
   readonly letters?: LetterSettings | undefined
   /** The batches of letters that the clerk has printed, from 1. */
   readonly printed: readonly number[]
@@ -73,6 +75,7 @@ const JOURNAL = z.looseObject({
   publisher: z.string().optional(),
   voters: STORED_LIST.optional(),
   codeSets: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
+  isListOutdated: z.boolean().optional(),
   offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
   letters: z.object({ language: z.string(), page: z.string(), contact: z.string() }).optional(),
   printed: z.array(z.int()).default([]),

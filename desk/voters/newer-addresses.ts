@@ -59,33 +59,41 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
   await writeTable(out, [...heading, ...others.map(([, one]) => one)], rows, 0o600)
 }
 
-/** A number alone comes last, because some lists only count their lines. */
-const KEYS: readonly ((person: Named) => string)[] = [
-  ({ name, id = '' }) => `${nameKey(name)}\n${nameKey(id)}`,
-  ({ name }) => nameKey(name),
-  ({ id = '' }) => nameKey(id),
-]
-
-/** Pairs the people of two lists by a key that is unique in both. */
+/**
+ * Pairs the people of two lists by their names. Some lists only count their lines, so a number tells
+ * namesakes apart only if that name has the same numbers in both lists.
+ */
 function matchesOf(before: readonly Named[], after: readonly Voter[]): ReadonlyMap<Named, Voter> {
   const matches = new Map<Named, Voter>()
-  for (const keyOf of KEYS) {
-    const taken = new Set(matches.values())
-    const newer = uniqueBy(after, keyOf)
-    for (const [key, person] of uniqueBy(before, keyOf)) {
-      const voter = newer.get(key)
-      if (person && voter && !matches.has(person) && !taken.has(voter)) matches.set(person, voter)
-    }
+  const newer = byName(after)
+  for (const [name, people] of byName(before)) {
+    const voters = newer.get(name) ?? []
+    if (voters.length !== people.length) continue
+    if (people.length > 1 && !haveSameNumbers(people, voters)) continue
+    for (const [i, person] of people.entries()) matches.set(person, voters[i]!)
   }
   return matches
 }
 
-/** An empty key, or one that several people have, gives undefined. */
-function uniqueBy<T>(people: readonly T[], keyOf: (person: T) => string): Map<string, T | undefined> {
-  const found = new Map<string, T | undefined>([['', undefined]])
-  for (const person of people) {
-    const key = keyOf(person)
-    found.set(key, found.has(key) ? undefined : person)
+/** Groups people by their names. Each group is sorted by number. */
+function byName<T extends Named>(people: readonly T[]): ReadonlyMap<string, readonly T[]> {
+  const groups = new Map<string, T[]>()
+  const numbered = people.map((person) => ({ person, number: numberOf(person) }))
+  for (const { person } of numbered.sort((a, b) => (a.number < b.number ? -1 : 1))) {
+    const group = groups.get(nameKey(person.name)) ?? []
+    group.push(person)
+    groups.set(nameKey(person.name), group)
   }
-  return found
+  return groups
+}
+
+/** Whether two sorted groups of one size have the same numbers, and each person has a number of their own. */
+function haveSameNumbers(people: readonly Named[], voters: readonly Named[]): boolean {
+  const numbers = people.map(numberOf)
+  const isDistinct = new Set(numbers).size === numbers.length
+  return isDistinct && voters.every((voter, i) => numberOf(voter) === numbers[i])
+}
+
+function numberOf({ id = '' }: Named): string {
+  return nameKey(id)
 }

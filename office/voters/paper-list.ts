@@ -198,6 +198,12 @@ function meaningOf<T>(
   const isClear = group.length === 1 || (owners.length > 0 && possible.length === 1)
   const [only, second] = isClear ? possible : possible.filter(isTold)
   if (only === undefined || second !== undefined) return { doubt: 'several' }
+  // Numbers can have moved since the register was made, so no other cell may point to a namesake.
+  const foreignCells = new Set(keysOf(others).filter((key) => !only.cells.includes(key)))
+  if (group.length > 1 && foreignCells.size > 0) {
+    const isMeant = ({ cells }: Candidate<T>): boolean => cells.some((key) => foreignCells.has(key))
+    if (!mayLook(group.length) || group.some(isMeant)) return { doubt: 'several' }
+  }
   if (only.voter === undefined) return { doubt: 'absent' }
   return { voter: only.voter, isRenamed: named === undefined }
 }

@@ -5,6 +5,11 @@ export const ELECTIONS: Texts['elections'] = {
   title: 'Abstimmungen',
   new: 'Neue Abstimmung',
   none: 'Es gibt noch keine Abstimmung.',
+  outdatedList:
+    'Ein früheres Wählerverzeichnis wurde angenommen, nicht Ihr neuestes. ' +
+    'Wer nur im neuesten steht, hat keinen Code. ' +
+    'Prüfen Sie die Adressen von Personen mit geändertem oder gleichem Namen. ' +
+    'Die Wahllokale brauchen das frühere Verzeichnis.',
   ownFiles: 'Sie sehen, was auf diesem Computer ist.',
   asOf: (time) => `Sie sehen den Stand von: ${time}.`,
   groupsOf: (count) => `${count} Wählergruppen`,

@@ -5,6 +5,11 @@ export const ELECTIONS: Texts['elections'] = {
   title: 'Votaciones',
   new: 'Nueva votación',
   none: 'Todavía no hay ninguna votación.',
+  outdatedList:
+    'Se ha aceptado una lista de votantes anterior, no la más reciente. ' +
+    'Quienes solo figuran en la más reciente no tienen código. ' +
+    'Compruebe las direcciones de las personas cuyo nombre ha cambiado o se repite. ' +
+    'Las mesas electorales necesitan la lista anterior.',
   ownFiles: 'Aquí ve lo que hay en este ordenador.',
   asOf: (time) => `Aquí ve los últimos datos recibidos (${time}).`,
   groupsOf: (count) => `${count} grupos de votantes`,

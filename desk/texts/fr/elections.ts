@@ -5,6 +5,11 @@ export const ELECTIONS: Texts['elections'] = {
   title: 'Votes',
   new: 'Nouveau vote',
   none: 'Il n’y a pas encore de vote.',
+  outdatedList:
+    'Une liste électorale antérieure a été acceptée, et non la plus récente. ' +
+    'Les personnes qui ne figurent que sur la plus récente n’ont pas de code. ' +
+    'Vérifiez les adresses des homonymes et des personnes dont le nom a changé. ' +
+    'Les bureaux de vote ont besoin de la liste antérieure.',
   ownFiles: 'Vous voyez ce qui se trouve sur cet ordinateur.',
   asOf: (time) => `Vous voyez la dernière situation connue : ${time}.`,
   groupsOf: (count) => `${count} groupes d’électeurs`,

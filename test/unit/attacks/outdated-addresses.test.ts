@@ -2,20 +2,27 @@
 import { strict as assert } from 'node:assert'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { fromHex, toHex, unwrap } from '../../../base/index.ts'
 import { PLACES } from '../../../desk/afterwards/places.ts'
 import { splitRoll, withStep } from '../../../ledger/index.ts'
 import { readRecipients } from '../../../office/mail/recipients.ts'
 import { readCredentials } from '../../../office/voters/credentials-file.ts'
+import { electorateOf, matchPaperList } from '../../../office/voters/paper-list.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
+import { readVoterList } from '../../../office/voters/voter-list.ts'
 import { atADesk, PASSPHRASE as passphrase } from '../../support/desk.ts'
 import * as builders from '../../support/ledger-builders.ts'
 
 const { aDraft, aPreparation, aRoll, aTrustee, extend, keyOf, recordOf, signed } = builders
 
 const HEADING = 'name,number,email,address\n'
-const OLD = `${HEADING}Ada,1,a@old.org,Old A\nBen,2,b@old.org,Old B\nCy,3,c@old.org,Old C\nDi,4,,Old D\n`
-/** Ben has left, Cy has his number, and the name of Di is corrected. */
-const NEW = `${HEADING}Dina,4,d@new.org,New D\nAda,1,a@new.org,New A\nCy,2,c@new.org,New C\n`
+const OLD = `${HEADING}Ada,1,a@old.org,Old A\nBen,2,b@old.org,Old B\nCy,3,c@old.org,Old C\n`
+/** Ben has left, and Cy has his number. */
+const NEW = `${HEADING}Ada,1,a@new.org,New A\nCy,2,c@new.org,New C\n`
+/** The numbers of Di and the two Anns have moved, and Zed has the number of Di. Those of the Bos have not. */
+const OLD_REST = 'Ann,4,1@a.org,A1\nAnn,5,2@a.org,A2\nDi,6,d@d.org,D\nBo,8,1@b.org,B1\nBo,9,2@b.org,B2\n'
+const NEW_REST =
+  'Ann,3,1@a.org,A1\nAnn,4,2@a.org,A2\nDina,5,d@d.org,D\nZed,6,z@z.org,Z\nBo,9,4@b.org,B4\nBo,8,3@b.org,B3\n'
 
 describe('a registrar that has the roll of an outdated list accepted', () => {
   it('does not make the desk send letters and e-mails to addresses that the clerk has corrected', () =>
@@ -46,11 +53,11 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
           (await holders()).map(({ name, id, credential }) => [name, id, credential]),
           await readFile(join(directory, 'register.csv'), 'utf8'),
         ]
-        await bring(OLD)
+        await bring(OLD + OLD_REST)
         await browser.send('codes', { election, passphrase })
         const before = await lasting()
         const { entries, hash: rollHash } = await readRoll(join(directory, 'roll.json'))
-        await bring(NEW)
+        await bring(NEW + NEW_REST)
         const [chunk] = splitRoll(election, keyOf('registrar 2'), entries, false)
         extend(chain, [signed(chain.networkId, withStep(recordOf(chain, election), chunk!), 'registrar 2')])
         for (const name of ['registrar 2', 'registrar 3']) {
@@ -61,11 +68,26 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
 
         assert.deepEqual(await lasting(), before)
         const streets = (await holders()).map(({ columns }) => columns.address)
-        assert.deepEqual(streets, ['New A', 'Old B', 'New C', 'New D'])
+        assert.deepEqual(streets, ['New A', 'Old B', 'New C', 'A1', 'A2', 'D', 'B3', 'B4'])
         const mails = (await readRecipients(directory)).map(({ address }) => address)
-        assert.deepEqual(mails, ['a@new.org', 'b@old.org', 'c@new.org', 'd@new.org'])
+        assert.equal(mails.join(' '), 'a@new.org b@old.org c@new.org 1@a.org 2@a.org d@d.org 3@b.org 4@b.org')
+        const tasks = await browser.open(`election?election=${election}`)
+        assert.match(tasks.text, /An earlier list of voters was accepted/)
         assert.match((await PLACES.register.find(join(directory, '..'))).join(), /register-for-mails/)
       },
       { protocolVersion: 4, registrars: 3 },
     ))
+
+  it('does not get a namesake struck off whose number has moved', () => {
+    const listOf = (rows: string) => unwrap(readVoterList(Buffer.from(`name,number,address\n${rows}`), {}))
+    const { voters } = listOf('Ann,4,First Street\nAnn,5,Second Street\n')
+    const rows = matchPaperList(
+      listOf('Ann,4,Second Street\nAnn,5,Third Street\n'),
+      electorateOf(voters, voters),
+    )
+    assert.deepEqual(
+      rows.map((row) => ('doubt' in row ? row.doubt : row.voter.id)),
+      ['several', '5'],
+    )
+  })
 })

@@ -20,6 +20,7 @@ const depthOf = remembered(checkExtraDepth)
 const formOf = remembered(checkDraftForm)
 const olderFormOf = remembered(checkDraft)
 const exchangeOf = remembered(exchangeIn)
+const questionsFaultOf = remembered(faultOfQuestions)
 
 /** Checks a draft for a block at `time`. With `hasLimits`, the limits of protocol version 4 apply. */
 export function checkNewDraft(
@@ -49,6 +50,7 @@ export function checkNewDraft(
   if (!hasLimits) return ok(undefined)
   const fault =
     faultOfClosing(draft) ??
+    questionsFaultOf(draft) ??
     faultOfNames(draft, genesis) ??
     faultOfPlaces(state, administrator, draft, time) ??
     faultOfExchanges(draft, administrator, find) ??
@@ -62,6 +64,12 @@ function isTyped(question: AnyQuestion): boolean {
 
 function faultOfClosing({ closesAt }: ElectionDraft): string | undefined {
   return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
+}
+
+/** Refuses the question of an exchange beside others. Terms and results would leave out its answer. */
+function faultOfQuestions({ questions }: ElectionDraft): string | undefined {
+  const isMixed = questions.length > 1 && questions.some((one) => exchangeIn([one]) !== undefined)
+  return isMixed ? 'the question of an exchange must be the only question' : undefined
 }
 
 /**

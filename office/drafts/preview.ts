@@ -61,9 +61,10 @@ function countingText(question: NumbersQuestion): string {
   if (exchangeIn([question]) !== undefined) return 'each voter hands in one, which nobody can link to a name'
   const stated = statedMethod(question)
   if (stated === undefined) return 'give each answer a number; no known method counts them'
-  const { method, settings, grades } = stated
+  const { method, settings, grades, isBlankAllowed } = stated
   const { seats = 1, most = 1 } = settings
-  const counted = `counted by ${METHOD_NAMES[method]}${seats > 1 ? `, ${seats} seats` : ''}`
+  const blank = isBlankAllowed ? '' : '; no blank vote'
+  const counted = `counted by ${METHOD_NAMES[method]}${seats > 1 ? `, ${seats} seats` : ''}${blank}`
   const best = `"${oneLine(grades[0] ?? '')}" counts as the best`
   if (grades.length > 0) return `give each answer a grade: ${oneLine(grades.join(', '))}; ${best}; ${counted}`
   if (method === 'approval') return `mark each answer that you accept; ${counted}`

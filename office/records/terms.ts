@@ -7,6 +7,9 @@ import { VOTING_FAIR_MS } from '../limits.ts'
 import { machineTimeZone } from '../local-time.ts'
 import { oneLine } from '../text.ts'
 
+/** The blocks of Unicode whose characters are written from right to left. */
+const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefe\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u
+
 export function isShortElection({ opensAt, closesAt }: ElectionDraft): boolean {
   return closesAt - opensAt < VOTING_FAIR_MS
 }
@@ -17,6 +20,11 @@ export function showTerms(draft: ElectionDraft, desk: Desk): void {
   desk.progress(`The network has election ${uuid} as follows. Compare it with what voters are told.`)
   for (const line of draftPreview({ ...draft, description: oneLine(description) }, machineTimeZone()))
     desk.progress(line === '' ? line : `  ${line}`)
+  if (RIGHT_TO_LEFT.test(JSON.stringify([draft.name, description, draft.questions])))
+    desk.progress(
+      'Some characters are written from RIGHT TO LEFT, so voters may see the words in another order than ' +
+        "this terminal. Read the texts on the observers' page or at the desk.",
+    )
   if (isShortElection(draft))
     desk.progress(`Voters have LESS THAN A DAY: it is open for ${durationText(closesAt - opensAt)}.`)
 }

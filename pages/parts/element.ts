@@ -42,9 +42,9 @@ export function foreign(text: string): HTMLElement {
   return element('span', { class: 'translated' }, translated, ' ', original)
 }
 
-/** Removes the controls that reorder a text, so that voters read it as registrars and the result show it. */
+/** Removes the controls and marks of direction, so that voters read it as registrars and the result show it. */
 export function inOrder(text: string): string {
-  return text.replace(/[\u202a-\u202e\u2066-\u2069]/g, '')
+  return text.replace(/\p{Bidi_Control}/gu, '')
 }
 
 /** A button. While what it does has not ended, a second click does nothing. */

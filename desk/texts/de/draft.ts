@@ -30,6 +30,7 @@ export const DRAFT: Texts['draft'] = {
     gradesHint: 'Jede auf einer eigenen Zeile. Es gewinnt die Antwort mit der besten mittleren Note.',
     usualGrades: ['Ausgezeichnet', 'Gut', 'Mäßig', 'Schlecht'],
     rankRule: 'Bringen Sie die Antworten in eine Reihenfolge, so viele Sie möchten.',
+    noBlank: 'Die Wähler dürfen sich bei dieser Frage nicht enthalten.',
     bestGrade: 'Die erste Note zählt als die beste.',
     gradeRule: (grades) => `Geben Sie jeder Antwort eine Note: ${grades}.`,
     listsRule: 'Wählen Sie eine Liste und mindestens einen Kandidaten davon.',

@@ -39,6 +39,7 @@ export const DRAFT = {
     gradesHint: 'Each on a line of its own. The answer with the best middle grade wins.',
     usualGrades: ['Excellent', 'Good', 'Fair', 'Poor'] as readonly string[],
     rankRule: 'Rank the answers, as many as you like.',
+    noBlank: 'Voters cannot leave this question blank.',
     bestGrade: 'The first grade counts as the best.',
     gradeRule: (grades: string): string => `Give each answer a grade: ${grades}.`,
     listsRule: 'Choose one list, and at least one candidate of it.',

@@ -30,6 +30,7 @@ export const DRAFT: Texts['draft'] = {
     gradesHint: 'Cada una en su propia línea. Gana la respuesta con la mejor calificación mediana.',
     usualGrades: ['Excelente', 'Buena', 'Regular', 'Mala'],
     rankRule: 'Ordene las respuestas, tantas como quiera.',
+    noBlank: 'En esta pregunta no se puede votar en blanco.',
     bestGrade: 'La primera calificación cuenta como la mejor.',
     gradeRule: (grades) => `Dé una calificación a cada respuesta: ${grades}.`,
     listsRule: 'Elija una lista y al menos un candidato de ella.',

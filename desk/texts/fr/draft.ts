@@ -30,6 +30,7 @@ export const DRAFT: Texts['draft'] = {
     gradesHint: 'Une par ligne. La réponse qui a la meilleure mention médiane l’emporte.',
     usualGrades: ['Excellent', 'Bien', 'Passable', 'Insuffisant'],
     rankRule: 'Classez les réponses, autant que vous voulez.',
+    noBlank: 'Les électeurs ne peuvent pas voter blanc à cette question.',
     bestGrade: 'La première mention compte comme la meilleure.',
     gradeRule: (grades) => `Donnez une mention à chaque réponse : ${grades}.`,
     listsRule: 'Choisissez une liste, et au moins un de ses candidats.',

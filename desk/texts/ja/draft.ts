@@ -29,6 +29,7 @@ export const DRAFT: Texts['draft'] = {
     gradesHint: '一行に一つずつ書いてください。中央の評価が最もよい答えが選ばれます。',
     usualGrades: ['とてもよい', 'よい', 'ふつう', 'よくない'],
     rankRule: '答えに順位を付けてください。一部だけでもかまいません。',
+    noBlank: 'この質問では白票を投じられません。',
     bestGrade: '最初の評価が最も高い評価です。',
     gradeRule: (grades) => `それぞれの答えを評価してください：${grades}。`,
     listsRule: '名簿を一つ選び、その候補者を一人以上選んでください。',

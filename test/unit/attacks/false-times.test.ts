@@ -4,6 +4,9 @@ import { strict as assert } from 'node:assert'
 import { custodySection } from '../../../desk/elections/custody.ts'
 import { termsSection } from '../../../desk/elections/terms.ts'
 import { TEXTS } from '../../../desk/texts/en.ts'
+import { exchangeQuestion } from '../../../election/any/index.ts'
+import { checkTransaction } from '../../../ledger/index.ts'
+import { showTerms } from '../../../office/records/terms.ts'
 import { type ChainCommands, withChainCommands } from '../../support/chain-commands.ts'
 import { aDraft, aPreparation, aRoll, extend, GENESIS_TIME, recordOf } from '../../support/ledger-builders.ts'
 import { aNewestChain } from '../../support/newest-chain.ts'
@@ -76,6 +79,29 @@ describe('an election whose times differ from those in the file of its administr
     const record = recordOf(chain, uuid)
     const { text } = await custodySection({ texts: TEXTS, town } as never, { record } as never)
     assert.match(text, /transferable vote.*3/i)
+  })
+
+  it('is shown with a blank vote that it forbids, and with a warning of words that can change places', () => {
+    const extra = JSON.stringify({ type: 'PreferentialVoting', method: 'STV', seats: 1, blank: false })
+    const answers = ['\u05be Ann \u05be instead of \u05be Bob', 'Cy']
+    const draft = aDraft({ questions: [{ type: 'NonHomomorphic', question: 'Council', answers, extra }] })
+    const linesOf = (shown: typeof draft): string => {
+      const lines: string[] = []
+      showTerms(shown, { progress: (line: string) => lines.push(line) } as never)
+      return lines.join('\n')
+    }
+    assert.match(linesOf(draft), /no blank vote.*RIGHT TO LEFT/s)
+    assert.doesNotMatch(linesOf(aDraft()), /RIGHT TO LEFT/)
+    assert.match(termsSection(TEXTS, draft, 'UTC').text, /cannot leave this question blank/)
+  })
+
+  it('cannot hide a question from the terms by making it look like an exchange', () => {
+    const hidden = exchangeQuestion({ election: uuid, weight: 1n, group: 0, groups: 1, isReserve: false })
+    const draft = aDraft({ questions: [...aDraft().questions, hidden] })
+    const chain = aNewestChain({ trustees: draft.mandatoryTrustees })
+    const sent = aPreparation(chain.networkId, draft, aRoll(1)).draft
+    const checked = checkTransaction(chain.state, sent, chain.state.head.time)
+    assert.match(checked.ok ? '' : checked.error.detail, /must be the only question/)
   })
 
   it('is shown at the desk with its length, and with a warning if that is short', () => {

@@ -42,7 +42,7 @@ export interface MakeRollOptions extends VoterOptions {
 }
 
 export interface WrittenRoll {
-  /** Whether it is for an exchange that is only held if another one is abandoned. */
+  /** Whether it is for an exchange that only counts if another one is abandoned. */
   readonly isReserve: boolean
   /** The id (UUID) of the election or exchange that it is for. */
   readonly election: string

@@ -6,7 +6,7 @@
  * election. Belenios has no such question, but it reads any point as some numbers, so its tools verify the archive. The numbers mean nothing.
  *
  * All voters of an exchange get the same weight. A large roll has several exchanges, and the ticket decides to which one it belongs. An exchange in reserve has
- * ballots of the same voters, and is held only if the first one is abandoned.
+ * ballots of the same voters, and counts only if the first one is abandoned. If its roll is signed, it is held in any case.
  */
 import { bigEndian, equalBytes } from '../../base/index.ts'
 import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point, sha256 } from '../../crypto/index.ts'
@@ -26,7 +26,7 @@ export interface Exchange {
   /** Its number, from 0, among the exchanges for the same weight. A ticket belongs to the one that {@link groupOf} names. */
   readonly group: number
   readonly groups: number
-  /** Whether it is held only if the exchange with the same weight and group is abandoned. */
+  /** Whether it counts only if the exchange with the same weight and group is abandoned. */
   readonly isReserve: boolean
 }
 

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fromHex, toHex, unwrap } from '../../../base/index.ts'
+import { unwrap } from '../../../base/index.ts'
 import { PLACES } from '../../../desk/afterwards/places.ts'
 import { splitRoll, withStep } from '../../../ledger/index.ts'
 import { readRecipients } from '../../../office/mail/recipients.ts'

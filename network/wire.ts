@@ -7,6 +7,7 @@
 import type { MessageStream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { assert } from '../base/index.ts'
+import { CLOSE_TIMEOUT_MS } from './limits.ts'
 import { mergePiecesOfClass } from './pieces.ts'
 import { hostOf } from './room.ts'
 import { NetworkError } from './types.ts'
@@ -27,7 +28,8 @@ interface Socket {
   readonly bufferedAmount?: number
   pause?(): void
   resume?(): void
-  on?(event: 'ping' | 'pong', listener: () => void): void
+  on?(event: 'ping' | 'pong' | 'end' | 'close', listener: () => void): void
+  destroy?(): void
   terminate?(): void
   close?(): void
 }
@@ -89,7 +91,7 @@ export function paced<C extends MessageStream>(connection: C): C {
     for (const event of ['ping', 'pong'] as const) socket.on?.(event, () => spend(1))
     // The library closes with a code that is not allowed, so the socket would stay open.
     inside.sendReset = () => (socket.terminate ?? socket.close)?.call(socket)
-  }
+  } else cutAfterEnd(socket)
   limitReplies(connection, MAX_CONNECTION_REPLIES, () => onTurn !== undefined)
   wires.set(connection, {
     isWaiting: () => isWaiting,
@@ -100,6 +102,17 @@ export function paced<C extends MessageStream>(connection: C): C {
     },
   })
   return connection
+}
+
+/**
+ * Destroys a TCP socket soon after the peer has closed its half. libp2p then forgets the connection. If the
+ * peer does not read, the socket and its unsent data would stay for good, outside all limits.
+ */
+function cutAfterEnd(socket: Socket): void {
+  socket.on?.('end', () => {
+    const timer = setTimeout(() => socket.destroy?.(), CLOSE_TIMEOUT_MS)
+    socket.on?.('close', () => clearTimeout(timer))
+  })
 }
 
 function nextTurn(): void {

@@ -78,7 +78,9 @@ async function confirmDelay(measure: Measure, { genesis }: Council, context: Con
   if (measure.kind === 'upgrade' || from <= defaultHeight(genesis.height, genesis.next)) return
   const delay = durationText((from - genesis.height) * genesis.next.parameters.heartbeatMs)
   context.warn(`this motion applies only from height ${from} on, in about ${delay} on a quiet network`)
-  const what = "It cannot be moved. If it changes a validator's seat, no other seat can change until then."
+  const what =
+    'It cannot be moved, and the party that it concerns cannot be removed before then. ' +
+    "If it changes a validator's seat, no other seat can change until then."
   if (await context.confirms([what])) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Propose the same with an earlier height')
 }

@@ -15,6 +15,7 @@ import { Uint8ArrayList } from 'uint8arraylist'
 import { assert, concat } from '../base/index.ts'
 import { publicKeyOf } from '../crypto/index.ts'
 import type { Validating } from './gossip.ts'
+import { limitIdentities } from './identities.ts'
 import * as limits from './limits.ts'
 import { muxer } from './muxer.ts'
 import { networkTag } from './names.ts'
@@ -122,7 +123,9 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     ...(options.metrics && { metrics: options.metrics }),
   })
   limitPeerStore(libp2p, 2 * (options.maxConnections ?? limits.MAX_CONNECTIONS))
-  return { libp2p, ...(libp2p.services as unknown as Omit<Node, 'libp2p'>) }
+  const node = { libp2p, ...(libp2p.services as unknown as Omit<Node, 'libp2p'>) }
+  limitIdentities(node.identify)
+  return node
 }
 
 /** The private key for a seed of 32 bytes. libp2p's raw form consists of the seed and the public key. */

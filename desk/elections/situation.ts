@@ -22,6 +22,7 @@ import { paperFileOf, waitingIn } from '../polling/paper-file.ts'
 import type { DeskFiles, Situation } from '../tasks/index.ts'
 import { isTried } from '../trial/record.ts'
 import { settleCodes } from '../voters/code-sets.ts'
+import { settleComparedList } from '../voters/compared-list.ts'
 import { custodySection } from './custody.ts'
 import { termsSection } from './terms.ts'
 
@@ -53,7 +54,10 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
   ])
   if (read.value === undefined && !hasDraft) return undefined
   const accepted = read.value?.record.roll
-  if (accepted !== undefined) await settleCodes(folder, toHex(accepted.hash))
+  if (accepted !== undefined) {
+    await settleCodes(folder, toHex(accepted.hash))
+    await settleComparedList(folder, toHex(accepted.hash))
+  }
   const journal = await folder.journal.read()
   const reading = unlessTaken(read, journal)
   const draft = await folder.draft.read()

@@ -50,6 +50,8 @@ export interface Journal {
   readonly offered?: Omit<StoredList, 'voters'> | undefined
   /** The list of each set of codes, by the hash of its roll; see `voters/code-sets.ts`. */
   readonly codeSets?: Readonly<Record<string, StoredList>> | undefined
+  /** The list with which this desk has compared each roll of another registrar, by the roll's hash. */
+  readonly comparedLists?: Readonly<Record<string, StoredList>> | undefined
   /** Whether the accepted roll is that of an earlier list than the clerk's newest one. */
   readonly isListOutdated?: boolean | undefined
   readonly letters?: LetterSettings | undefined
@@ -75,6 +77,7 @@ const JOURNAL = z.looseObject({
   publisher: z.string().optional(),
   voters: STORED_LIST.optional(),
   codeSets: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
+  comparedLists: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
   isListOutdated: z.boolean().optional(),
   offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
   letters: z.object({ language: z.string(), page: z.string(), contact: z.string() }).optional(),

@@ -26,6 +26,7 @@ import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
 import { codeOf } from '../problem.ts'
 import { foreignRolls, hasSignedForeign, mayMakeCodes, tasksOf } from '../tasks/index.ts'
+import { noteComparedList } from './compared-list.ts'
 import { keepRegister, keptPath, keptRegister } from './kept-register.ts'
 
 export const comparePage: Page = {
@@ -207,7 +208,9 @@ async function compareAndKeep(
       throw new OfficeError('roll-unknown', `this roll is not published for election ${uuid}`)
     // The register of an exchange is also noted beside the key, where the first one stays.
     const isExchange = exchangeIn(situation.election!.record.draft.questions) !== undefined
-    await keepRegister(folder, roll.hash, people, unproven === 'refuse' && !standing.accepted && !isExchange)
+    const replaces = unproven === 'refuse' && !standing.accepted && !isExchange
+    await keepRegister(folder, roll.hash, people, replaces)
+    await noteComparedList(folder, roll.hash, journal.voters!, replaces)
     await rename(offeredRoll, path)
     return path
   } catch (error) {

@@ -13,7 +13,7 @@ import { nameKey } from '../../office/voters/names.ts'
 import { readVoterList, type Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 
-type Named = Pick<Voter, 'name' | 'id'>
+type Named = Pick<Voter, 'name'>
 
 /**
  * Rewrites `credentials.csv` in `directory` for letters, and writes `register-for-mails.csv` for e-mails,
@@ -60,40 +60,25 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
 }
 
 /**
- * Pairs the people of two lists by their names. Some lists only count their lines, so a number tells
- * namesakes apart only if that name has the same numbers in both lists.
+ * Pairs the people of two lists by a name that is unique in both. Numbers cannot tell namesakes apart, because
+ * some lists only count their lines.
  */
 function matchesOf(before: readonly Named[], after: readonly Voter[]): ReadonlyMap<Named, Voter> {
   const matches = new Map<Named, Voter>()
-  const newer = byName(after)
-  for (const [name, people] of byName(before)) {
-    const voters = newer.get(name) ?? []
-    if (voters.length !== people.length) continue
-    if (people.length > 1 && !haveSameNumbers(people, voters)) continue
-    for (const [i, person] of people.entries()) matches.set(person, voters[i]!)
+  const newer = byUniqueName(after)
+  for (const [name, person] of byUniqueName(before)) {
+    const voter = newer.get(name)
+    if (person && voter) matches.set(person, voter)
   }
   return matches
 }
 
-/** Groups people by their names. Each group is sorted by number. */
-function byName<T extends Named>(people: readonly T[]): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>()
-  const numbered = people.map((person) => ({ person, number: numberOf(person) }))
-  for (const { person } of numbered.sort((a, b) => (a.number < b.number ? -1 : 1))) {
-    const group = groups.get(nameKey(person.name)) ?? []
-    group.push(person)
-    groups.set(nameKey(person.name), group)
+/** A name that several people have gives undefined. */
+function byUniqueName<T extends Named>(people: readonly T[]): ReadonlyMap<string, T | undefined> {
+  const found = new Map<string, T | undefined>()
+  for (const person of people) {
+    const key = nameKey(person.name)
+    found.set(key, found.has(key) ? undefined : person)
   }
-  return groups
-}
-
-/** Whether two sorted groups of one size have the same numbers, and each person has a number of their own. */
-function haveSameNumbers(people: readonly Named[], voters: readonly Named[]): boolean {
-  const numbers = people.map(numberOf)
-  const isDistinct = new Set(numbers).size === numbers.length
-  return isDistinct && voters.every((voter, i) => numberOf(voter) === numbers[i])
-}
-
-function numberOf({ id = '' }: Named): string {
-  return nameKey(id)
+  return found
 }

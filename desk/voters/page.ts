@@ -24,6 +24,7 @@ import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit 
 import { isCosigned, mayReplaceRoll, type Situation } from '../tasks/index.ts'
 import { optionsForm, optionsFrom } from './choices.ts'
 import { useList } from './code-sets.ts'
+import { hasComparedAccepted } from './compared-list.ts'
 import { differencesOf, type ListView, storeList, viewList } from './list.ts'
 import { replaceRoll } from './replace.ts'
 
@@ -40,7 +41,7 @@ async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistake
   const back = [linkTo('election', { election: uuid }), texts.draft.toTasks] as const
   const { offered, voters } = journal
   const report = workReport(visit, linkTo('voters', { election: uuid }))
-  if (offered !== undefined && !isFixed(election.situation)) {
+  if (offered !== undefined && !isFixed(election)) {
     const view = await viewList(folder, offered)
     const earlier = voters && (await viewList(folder, voters)).list
     const before = earlier?.ok ? earlier.value : undefined
@@ -60,7 +61,7 @@ ${form('voters', html`${hidden('election', uuid)}${button(t.other, 'discard', 'p
   const { list } = await viewList(folder, voters)
   // A registrar without codes can still correct its own list, to compare the register of an accepted roll.
   const record = election.reading.value?.record
-  const areMade = isFixed(election.situation) || (record?.roll !== undefined && !mayFixRegister(record))
+  const areMade = isFixed(election) || (record?.roll !== undefined && !mayFixRegister(record))
   return {
     title: t.title,
     back,
@@ -76,8 +77,10 @@ ${
   }
 }
 
-/** Whether the voters have codes from this desk that cannot be replaced. */
-function isFixed(situation: Situation): boolean {
+/** Whether the list belongs to a roll that cannot be replaced. */
+function isFixed(election: ElectionVisit): boolean {
+  const { situation } = election
+  if (hasComparedAccepted(election)) return true
   return situation.files.roll !== undefined && !mayReplaceRoll(situation)
 }
 
@@ -201,9 +204,9 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
   const { texts } = visit
   const election = await visitElection(visit, sent.text('election'))
   if (election === undefined) return unknownElection(visit)
-  const { uuid, folder, journal, situation } = election
+  const { uuid, folder, journal } = election
   const address = linkTo('voters', { election: uuid })
-  if (isFixed(situation) || visit.work.at(address)?.state === 'running') return { goTo: address }
+  if (isFixed(election) || visit.work.at(address)?.state === 'running') return { goTo: address }
   const offer = (offered: typeof journal.offered): Promise<unknown> =>
     folder.journal.change((before) => ({ ...before, offered }))
   switch (sent.text('does')) {

@@ -140,7 +140,8 @@ async function listedVoters(
 /** What follows the text of a line in a message. */
 const REASONS: Readonly<Record<Doubt, string>> = {
   unknown: '',
-  several: ' (several voters have this name; add their numbers)',
+  several:
+    ' (several voters have this name; add their numbers, and remove or correct a cell that fits a namesake)',
   differs:
     ' (the register has this name with another number or address; if it is the same person, correct the line ' +
     'or add --voters, and if it is a person who has not enrolled, delete it)',

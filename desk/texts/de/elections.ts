@@ -9,7 +9,7 @@ export const ELECTIONS: Texts['elections'] = {
     'Ein früheres Wählerverzeichnis wurde angenommen, nicht Ihr neuestes. ' +
     'Wer nur im neuesten steht, hat keinen Code. ' +
     'Prüfen Sie die Adressen von Personen mit geändertem oder gleichem Namen. ' +
-    'Die Wahllokale brauchen das frühere Verzeichnis.',
+    'Die Wahllokale und alle, die mit unterschreiben, brauchen das frühere Verzeichnis.',
   ownFiles: 'Sie sehen, was auf diesem Computer ist.',
   asOf: (time) => `Sie sehen den Stand von: ${time}.`,
   groupsOf: (count) => `${count} Wählergruppen`,

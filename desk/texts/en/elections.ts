@@ -61,7 +61,7 @@ export const ELECTIONS = {
     'An earlier list of voters was accepted, not your newest one. ' +
     'People who are only on the newest list have no code. ' +
     'Check the addresses of people whose name has changed, or who share a name. ' +
-    'Polling stations need the earlier list.',
+    'Polling stations and the other registrars need the earlier list.',
   ownFiles: 'You see what this desk has.',
   asOf: (time: string) => `You see how things stood at ${time}.`,
   groupsOf: (count: number): string => `${count} groups of voters`,

@@ -9,7 +9,7 @@ export const ELECTIONS: Texts['elections'] = {
     'Se ha aceptado una lista de votantes anterior, no la más reciente. ' +
     'Quienes solo figuran en la más reciente no tienen código. ' +
     'Compruebe las direcciones de las personas cuyo nombre ha cambiado o se repite. ' +
-    'Las mesas electorales necesitan la lista anterior.',
+    'Las mesas electorales y los demás firmantes necesitan la lista anterior.',
   ownFiles: 'Aquí ve lo que hay en este ordenador.',
   asOf: (time) => `Aquí ve los últimos datos recibidos (${time}).`,
   groupsOf: (count) => `${count} grupos de votantes`,

@@ -9,7 +9,7 @@ export const ELECTIONS: Texts['elections'] = {
     'Une liste électorale antérieure a été acceptée, et non la plus récente. ' +
     'Les personnes qui ne figurent que sur la plus récente n’ont pas de code. ' +
     'Vérifiez les adresses des homonymes et des personnes dont le nom a changé. ' +
-    'Les bureaux de vote ont besoin de la liste antérieure.',
+    'Les bureaux de vote et les autres signataires ont besoin de la liste antérieure.',
   ownFiles: 'Vous voyez ce qui se trouve sur cet ordinateur.',
   asOf: (time) => `Vous voyez la dernière situation connue : ${time}.`,
   groupsOf: (count) => `${count} groupes d’électeurs`,

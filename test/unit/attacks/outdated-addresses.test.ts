@@ -1,6 +1,6 @@
 /** The clerk corrects addresses, and another registrar has the roll of the old list accepted. */
 import { strict as assert } from 'node:assert'
-import { readFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unwrap } from '../../../base/index.ts'
 import { PLACES } from '../../../desk/afterwards/places.ts'
@@ -10,8 +10,9 @@ import { readCredentials } from '../../../office/voters/credentials-file.ts'
 import { electorateOf, matchPaperList } from '../../../office/voters/paper-list.ts'
 import { readRoll } from '../../../office/voters/roll.ts'
 import { readVoterList } from '../../../office/voters/voter-list.ts'
-import { atADesk, PASSPHRASE as passphrase } from '../../support/desk.ts'
+import { atADesk, type DeskScene, PASSPHRASE as passphrase } from '../../support/desk.ts'
 import * as builders from '../../support/ledger-builders.ts'
+import { runCommand } from '../cli/command-line.ts'
 
 const { aDraft, aPreparation, aRoll, aTrustee, extend, keyOf, recordOf, signed } = builders
 
@@ -19,30 +20,37 @@ const HEADING = 'name,number,email,address\n'
 const OLD = `${HEADING}Ada,1,a@old.org,Old A\nBen,2,b@old.org,Old B\nCy,3,c@old.org,Old C\n`
 /** Ben has left, and Cy has his number. */
 const NEW = `${HEADING}Ada,1,a@new.org,New A\nCy,2,c@new.org,New C\n`
-/** The numbers of Di and the two Anns have moved, and Zed has the number of Di. Those of the Bos have not. */
+/** The numbers of Di and the two Anns have moved, and Zed has the number of Di. The Bos may have swapped. */
 const OLD_REST = 'Ann,4,1@a.org,A1\nAnn,5,2@a.org,A2\nDi,6,d@d.org,D\nBo,8,1@b.org,B1\nBo,9,2@b.org,B2\n'
 const NEW_REST =
   'Ann,3,1@a.org,A1\nAnn,4,2@a.org,A2\nDina,5,d@d.org,D\nZed,6,z@z.org,Z\nBo,9,4@b.org,B4\nBo,8,3@b.org,B3\n'
+
+/** Drafts an election for two of three registrars, and returns its uuid. */
+function drafted(chain: DeskScene['chain']): string {
+  const draft = aDraft({
+    registrars: [1, 2, 3].map((n) => keyOf(`registrar ${n}`)),
+    registrarThreshold: 2,
+    mandatoryTrustees: [],
+    trustees: [aTrustee('trustee 1')],
+    trusteeThreshold: 1,
+    closesAt: Date.now() + 3_000_000,
+  })
+  extend(chain, [aPreparation(chain.networkId, draft, aRoll(3), false).draft])
+  return draft.uuid
+}
+
+async function bringList(browser: DeskScene['browser'], election: string, list: string): Promise<void> {
+  const { text } = await browser.send('voters', { election, does: 'bring', list: Buffer.from(list) })
+  const seen = /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
+  await browser.send('voters', { election, does: 'take', seen, passphrase })
+}
 
 describe('a registrar that has the roll of an outdated list accepted', () => {
   it('does not make the desk send letters and e-mails to addresses that the clerk has corrected', () =>
     atADesk(
       async ({ chain, browser, folder }) => {
-        const draft = aDraft({
-          registrars: [1, 2, 3].map((n) => keyOf(`registrar ${n}`)),
-          registrarThreshold: 2,
-          mandatoryTrustees: [],
-          trustees: [aTrustee('trustee 1')],
-          trusteeThreshold: 1,
-          closesAt: Date.now() + 3_000_000,
-        })
-        const election = draft.uuid
-        extend(chain, [aPreparation(chain.networkId, draft, aRoll(3), false).draft])
-        const bring = async (list: string): Promise<void> => {
-          const { text } = await browser.send('voters', { election, does: 'bring', list: Buffer.from(list) })
-          const seen = /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
-          await browser.send('voters', { election, does: 'take', seen, passphrase })
-        }
+        const election = drafted(chain)
+        const bring = (list: string): Promise<void> => bringList(browser, election, list)
         const directory = join(folder, 'elections', election, 'credentials')
         const holders = async () => {
           const read = readCredentials(await readFile(join(directory, 'credentials.csv')))
@@ -68,14 +76,60 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
 
         assert.deepEqual(await lasting(), before)
         const streets = (await holders()).map(({ columns }) => columns.address)
-        assert.deepEqual(streets, ['New A', 'Old B', 'New C', 'A1', 'A2', 'D', 'B3', 'B4'])
+        assert.deepEqual(streets, ['New A', 'Old B', 'New C', 'A1', 'A2', 'D', 'B1', 'B2'])
         const mails = (await readRecipients(directory)).map(({ address }) => address)
-        assert.equal(mails.join(' '), 'a@new.org b@old.org c@new.org 1@a.org 2@a.org d@d.org 3@b.org 4@b.org')
+        assert.equal(mails.join(' '), 'a@new.org b@old.org c@new.org 1@a.org 2@a.org d@d.org 1@b.org 2@b.org')
         const tasks = await browser.open(`election?election=${election}`)
         assert.match(tasks.text, /An earlier list of voters was accepted/)
         assert.match((await PLACES.register.find(join(directory, '..'))).join(), /register-for-mails/)
       },
       { protocolVersion: 4, registrars: 3 },
+    ))
+
+  it('does not make a desk that has signed it use a list with other numbers', () =>
+    atADesk(
+      async ({ chain, browser, folder, restart }) => {
+        const election = drafted(chain)
+        const out = join(folder, '..', 'codes')
+        await writeFile(`${out}.csv`, OLD)
+        await runCommand([
+          'credentials',
+          'generate',
+          '--voters',
+          `${out}.csv`,
+          '--election',
+          election,
+          '--out',
+          out,
+        ])
+        const { entries, hash: rollHash } = await readRoll(join(out, 'roll.json'))
+        const [chunk] = splitRoll(election, keyOf('registrar 2'), entries, false)
+        extend(chain, [signed(chain.networkId, withStep(recordOf(chain, election), chunk!), 'registrar 2')])
+        const signature = {
+          kind: 'rollSignature',
+          uuid: election,
+          registrar: keyOf('registrar 2'),
+          rollHash,
+        } as const
+        await bringList(browser, election, OLD)
+        const [roll, register] = await Promise.all(
+          ['roll.json', 'register.csv'].map((one) => readFile(join(out, one))),
+        )
+        await browser.send('compare', { election, passphrase, roll: roll!, register: register! })
+        await bringList(browser, election, NEW)
+        extend(chain, [
+          signed(chain.networkId, withStep(recordOf(chain, election), signature), 'registrar 2'),
+        ])
+        const later = await restart()
+        await bringList(later, election, NEW)
+
+        assert.match(
+          (await later.open(`election?election=${election}`)).text,
+          /An earlier list of voters was accepted/,
+        )
+        assert.match((await later.open(`voters?election=${election}`)).text, /Ben/)
+      },
+      { protocolVersion: 4, registrars: 3, registrar: 'registrar 3' },
     ))
 
   it('does not get a namesake struck off whose number has moved', () => {

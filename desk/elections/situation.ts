@@ -5,6 +5,7 @@ import type { CertifiedElection } from '../../client/index.ts'
 import { isUuid } from '../../election/index.ts'
 import { readText } from '../../office/files.ts'
 import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
+import { foundersOf, nameOf } from '../../office/names.ts'
 import { type Html, html } from '../../office/report/html.ts'
 import { formHash } from '../../office/voters/roll-forms.ts'
 import { isPutAway } from '../afterwards/journal.ts'
@@ -94,6 +95,8 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     ...{ administrator: keyOf('administrator'), registrar: keyOf('registrar') },
     nameOf: (key) => offices.value?.nameOf('registrar', key) ?? toHex(key).slice(0, 16),
   }
+  const administratorOf = ({ record }: CertifiedElection): string =>
+    nameOf(offices.value ?? foundersOf(town!.trust), 'administrator', record.administrator)
   const poll = draft.electorates && (await publishedPoll(folder, town!))
   return {
     uuid,
@@ -104,7 +107,7 @@ export async function visitElection(visit: Visit, uuid: string): Promise<Electio
     poll,
     custody:
       reading.value &&
-      html`${termsSection(visit.texts, reading.value.record.draft, draft.timeZone)}
+      html`${termsSection(visit.texts, reading.value.record.draft, administratorOf(reading.value), draft.timeZone)}
 ${await custodySection(visit, reading.value)}`,
     name: reading.value?.record.draft.name ?? draft.name,
   }

@@ -134,7 +134,8 @@ export function awaitedHtml(
     key: t.keyText(name, time),
     totals: texts.afterwards.totals.message(name),
   }
-  const text = messages[id] ?? t.resultText(name)
+  // Another administrator can draft an election with the same name.
+  const text = `${messages[id] ?? t.resultText(name)}\n\n${t.id}: ${uuid}`
   const files = id === 'signatures' && situation.files.roll !== undefined ? filesHtml(texts, uuid) : undefined
   const sentence = (some: readonly string[], count: number): Html | undefined =>
     some.length === 0

@@ -1,4 +1,4 @@
-/** Shows a registrar the name, questions and times that the network has for an election, before it signs. */
+/** Shows a registrar the name, questions, author and times that the network has for an election, before it signs. */
 import type { ElectionDraft } from '../../ledger/index.ts'
 import { isShortElection } from '../../office/records/terms.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
@@ -7,15 +7,24 @@ import { facts } from '../frame/parts.ts'
 import type { Texts } from '../texts/en.ts'
 import { lengthText, zonedText } from '../times.ts'
 
-export function termsSection(texts: Texts, draft: ElectionDraft, timeZone: string): Html {
+/** `administrator` is the certified name of the key that signed the draft. */
+export function termsSection(
+  texts: Texts,
+  draft: ElectionDraft,
+  administrator: string,
+  timeZone: string,
+): Html {
   const { name, description, questions, opensAt, closesAt } = draft
   const t = texts.draft
   return html`<h2>${t.title}</h2><div class="sheet"><h2>${foreign(name)}</h2>
 ${description === '' ? undefined : html`<p class="lines">${foreign(description)}</p>`}
 ${questionsHtml(texts, questions)}</div>
 ${facts([
+  [texts.keys.offices.administrator, foreign(administrator)],
+  [texts.elections.id, draft.uuid],
   [t.opens, zonedText(texts, opensAt, timeZone)],
   [t.closes, html`${zonedText(texts, closesAt, timeZone)}<br>${lengthText(texts, closesAt - opensAt)}`],
 ])}
+<p>${texts.elections.compareTerms}</p>
 ${isShortElection(draft) ? html`<p class="panel">${t.warnings.short}</p>` : undefined}`
 }

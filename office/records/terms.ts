@@ -18,9 +18,9 @@ export function isShortElection({ opensAt, closesAt }: ElectionDraft): boolean {
 export function showTerms(draft: ElectionDraft, desk: Desk): void {
   const { uuid, description, opensAt, closesAt } = draft
   desk.progress(`The network has election ${uuid} as follows. Compare it with what voters are told.`)
-  for (const line of draftPreview({ ...draft, description: oneLine(description) }, machineTimeZone()))
-    desk.progress(line === '' ? line : `  ${line}`)
-  if (RIGHT_TO_LEFT.test(JSON.stringify([draft.name, description, draft.questions])))
+  const lines = draftPreview({ ...draft, description: oneLine(description) }, machineTimeZone())
+  for (const line of lines) desk.progress(line === '' ? line : `  ${line}`)
+  if (lines.some((line) => RIGHT_TO_LEFT.test(line)))
     desk.progress(
       'Some characters are written from RIGHT TO LEFT, so voters may see the words in another order than ' +
         "this terminal. Read the texts on the observers' page or at the desk.",

@@ -42,9 +42,9 @@ export function foreign(text: string): HTMLElement {
   return element('span', { class: 'translated' }, translated, ' ', original)
 }
 
-/** Removes the controls and marks of direction, so that voters read it as registrars and the result show it. */
+/** Removes invisible characters that reorder words, so that voters read a text as registrars do. */
 export function inOrder(text: string): string {
-  return text.replace(/\p{Bidi_Control}/gu, '')
+  return text.replace(/[\p{Bidi_Control}\u070f]/gu, '')
 }
 
 /** A button. While what it does has not ended, a second click does nothing. */

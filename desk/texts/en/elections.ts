@@ -62,6 +62,10 @@ export const ELECTIONS = {
     'People who are only on the newest list have no code. ' +
     'Check the addresses of people whose name has changed, or who share a name. ' +
     'Polling stations and the other registrars need the earlier list.',
+  id: 'Id of the election',
+  compareTerms:
+    'Compare all of this with the announcement, also the administrator and the id. ' +
+    'Another administrator can publish a copy with the same name.',
   ownFiles: 'You see what this desk has.',
   asOf: (time: string) => `You see how things stood at ${time}.`,
   groupsOf: (count: number): string => `${count} groups of voters`,

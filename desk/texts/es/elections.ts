@@ -10,6 +10,10 @@ export const ELECTIONS: Texts['elections'] = {
     'Quienes solo figuran en la más reciente no tienen código. ' +
     'Compruebe las direcciones de las personas cuyo nombre ha cambiado o se repite. ' +
     'Las mesas electorales y los demás firmantes necesitan la lista anterior.',
+  id: 'Identificador de la votación',
+  compareTerms:
+    'Compare todo con la convocatoria, también el administrador y el identificador. ' +
+    'Otro administrador puede publicar una copia con el mismo nombre.',
   ownFiles: 'Aquí ve lo que hay en este ordenador.',
   asOf: (time) => `Aquí ve los últimos datos recibidos (${time}).`,
   groupsOf: (count) => `${count} grupos de votantes`,

@@ -10,6 +10,10 @@ export const ELECTIONS: Texts['elections'] = {
     'Les personnes qui ne figurent que sur la plus récente n’ont pas de code. ' +
     'Vérifiez les adresses des homonymes et des personnes dont le nom a changé. ' +
     'Les bureaux de vote et les autres signataires ont besoin de la liste antérieure.',
+  id: 'Identifiant du scrutin',
+  compareTerms:
+    'Comparez tout avec l’annonce, y compris l’administrateur et l’identifiant. ' +
+    'Un autre administrateur peut publier une copie portant le même nom.',
   ownFiles: 'Vous voyez ce qui se trouve sur cet ordinateur.',
   asOf: (time) => `Vous voyez la dernière situation connue : ${time}.`,
   groupsOf: (count) => `${count} groupes d’électeurs`,

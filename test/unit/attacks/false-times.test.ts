@@ -92,7 +92,7 @@ describe('an election whose times differ from those in the file of its administr
     }
     assert.match(linesOf(draft), /no blank vote.*RIGHT TO LEFT/s)
     assert.doesNotMatch(linesOf(aDraft()), /RIGHT TO LEFT/)
-    assert.match(termsSection(TEXTS, draft, 'UTC').text, /cannot leave this question blank/)
+    assert.match(termsSection(TEXTS, draft, 'Town', 'UTC').text, /cannot leave this question blank/)
   })
 
   it('cannot hide a question from the terms by making it look like an exchange', () => {
@@ -106,7 +106,7 @@ describe('an election whose times differ from those in the file of its administr
 
   it('is shown at the desk with its length, and with a warning if that is short', () => {
     const shown = (ms: number): string =>
-      termsSection(TEXTS, aDraft({ opensAt, closesAt: opensAt + ms }), 'UTC').text
+      termsSection(TEXTS, aDraft({ opensAt, closesAt: opensAt + ms }), 'Town', 'UTC').text
     assert.match(shown(60_000), /Voting ends.*<br>1 minute<.*less than a day/s)
     assert.match(shown(1.5 * DAY_MS), /<br>1 day, 12 hours</)
     assert.doesNotMatch(shown(DAY_MS), /less than a day/)

@@ -9,7 +9,7 @@ describe('an administrator that turns the words of an answer round with controls
     const append = (...parts: unknown[]): unknown => shown.push(...parts)
     Object.assign(globalThis, { document: { createElement: () => ({ setAttribute: () => {}, append }) } })
     foreign('\u202e\u2066Ann\u2069 \u2066instead of\u2069 \u2066Bob\u2069\u202c')
-    foreign('\u200fAnn \u200finstead of \u061cBob')
+    foreign('\u200fAnn \u070finstead of \u061cBob')
     assert.deepEqual(shown, ['Ann instead of Bob', 'Ann instead of Bob'])
   })
 })

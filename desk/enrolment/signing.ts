@@ -1,5 +1,7 @@
 /** Signs the rolls that follow from the evidence of enrolment desks. */
 import { toHex } from '../../base/index.ts'
+import type { ElectionWithCeremony } from '../../client/index.ts'
+import { exchangeIn } from '../../election/any/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import type { Desk } from '../../office/desk.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
@@ -9,6 +11,7 @@ import type { ElectionVisit } from '../elections/situation.ts'
 import { keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import type { Visit } from '../page.ts'
+import { heldExchanges } from '../tasks/enrolment.ts'
 import { type Counted, type MadeRoll, rollPath } from './counted.ts'
 import { otherGroups, overlapOf } from './other-groups.ts'
 import { isKept, keepRegister } from './registers.ts'
@@ -48,7 +51,7 @@ export async function signAll(
     return true
   }
   const failures: unknown[] = []
-  const left = new Set(counted.rolls)
+  const left = new Set(counted.rolls.filter((roll) => !isSpare(election, roll)))
   let before: number
   do {
     before = left.size
@@ -63,6 +66,17 @@ export async function signAll(
     }
   } while (left.size < before)
   if (failures.length > 0) throw failures[0]
+}
+
+/**
+ * Whether a roll is that of a reserve that is not needed so far. With an accepted roll it would be decrypted
+ * too, and the difference of the two results would show the credentials of voters who are in only one.
+ */
+function isSpare({ situation }: ElectionVisit, roll: MadeRoll): boolean {
+  const isIt = ({ record }: ElectionWithCeremony): boolean => record.draft.uuid === roll.election
+  const exchange = situation.exchanges?.find(isIt)
+  const isReserve = exchange !== undefined && exchangeIn(exchange.record.draft.questions)?.isReserve === true
+  return isReserve && !heldExchanges(situation).some(isIt)
 }
 
 /**

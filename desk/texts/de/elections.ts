@@ -10,10 +10,10 @@ export const ELECTIONS: Texts['elections'] = {
     'Wer nur im neuesten steht, hat keinen Code. ' +
     'Prüfen Sie die Adressen von Personen mit geändertem oder gleichem Namen. ' +
     'Die Wahllokale und alle, die mit unterschreiben, brauchen das frühere Verzeichnis.',
-  id: 'Kennung der Wahl',
+  id: 'Kennung der Abstimmung',
   compareTerms:
-    'Vergleichen Sie alles mit der Bekanntmachung, auch Wahlleitung und Kennung. ' +
-    'Eine andere Wahlleitung kann eine Kopie mit demselben Namen veröffentlichen.',
+    'Vergleichen Sie alles mit der Bekanntmachung, auch Verwaltung und Kennung. ' +
+    'Eine andere Verwaltung kann eine Kopie mit demselben Namen veröffentlichen.',
   ownFiles: 'Sie sehen, was auf diesem Computer ist.',
   asOf: (time) => `Sie sehen den Stand von: ${time}.`,
   groupsOf: (count) => `${count} Wählergruppen`,

@@ -31,6 +31,6 @@ describe("an administrator that copies another one's draft under a new id", () =
         const codes = await browser.open(`codes?election=${election}`)
         assert.match(codes.text, /Administrator<.*administrator 2<.*Id of the election.*CopyCopyCopyCo/s)
       },
-      { protocolVersion: 4, administrators: 2 },
+      { protocolVersion: 4, administrators: 2, registrars: 3 },
     ))
 })

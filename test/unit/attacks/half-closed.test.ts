@@ -13,16 +13,16 @@ describe('a stranger that closes its half of a TCP connection, and does not read
     const listen = ['/ip4/127.0.0.1/tcp/0']
     const host = await createNodeHost({ networkId: new Uint8Array(32), listen, bootstrap: [], gossip: false })
     await host.start()
-    const { promise: accepted, resolve } = Promise.withResolvers<Socket>()
-    const onSocket = (message: unknown): void => resolve((message as { socket: Socket }).socket)
+    const accepted: Socket[] = []
+    const onSocket = (message: unknown): void => void accepted.push((message as { socket: Socket }).socket)
     subscribe('net.server.socket', onSocket)
     const stranger = connect(Number(host.addresses()[0]!.split('/')[4]), '127.0.0.1').on('error', () => {})
     try {
-      const socket = await accepted
       // The host's reply shows that it has taken the connection.
       stranger.write('\x13/multistream/1.0.0\n')
       await once(stranger, 'data')
       stranger.pause()
+      const socket = accepted[0]!
       socket.write(new Uint8Array(UNREAD_BYTES))
       stranger.end()
       await once(socket, 'close')

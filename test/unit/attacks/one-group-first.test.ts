@@ -109,6 +109,8 @@ interface Clerk extends ReturnType<typeof desksOf> {
   /** Uses up the clerk's replacements of the roll of this weight, so that the ledger refuses the next one. */
   exhaust(weight: number): void
   paperPeople(): Promise<readonly string[] | undefined>
+  /** For each exchange with a published roll, whether it is in reserve. */
+  published(): readonly boolean[]
 }
 
 /** With the long list, the clerk's functions take the number of a group in place of a weight. */
@@ -166,6 +168,10 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
           for (let voters = 1; voters <= 9; voters++)
             send('registrar 1', splitRoll(idOf(weight), clerk, ledger.aRoll(voters), false)[0]!)
         },
+        published: () =>
+          drafts
+            .filter(({ uuid }) => record(uuid).rolls.length > 0)
+            .map(({ questions }) => exchangeIn(questions)!.isReserve),
         paperPeople: async () => {
           const exchanges = drafts.map(({ uuid }) => ({
             record: record(uuid),
@@ -182,6 +188,16 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
     { protocolVersion: 4, registrars: 3 },
   )
 }
+
+describe('a reserve that is not needed', () => {
+  it('gets no roll from the desk, so that no second result can be compared with the first', () =>
+    withClerk(async ({ entry, file, bring, sign, published }) => {
+      const all = [await entry('ada'), await entry('cy')]
+      await bring(file(1, all), file(2, all), file(3, all))
+      await sign()
+      assert.deepEqual(published(), [false, false])
+    }))
+})
 
 describe('an accepted roll of one group of an exchange', () => {
   it('does not make a clerk drop an honest desk from the roll of another group', () =>

@@ -57,15 +57,13 @@ export const ELECTIONS = {
   title: 'Elections',
   new: 'New election',
   none: 'There is no election yet.',
-  outdatedList:
-    'An earlier list of voters was accepted, not your newest one. ' +
+  outdatedList: ('An earlier list of voters was accepted, not your newest one. ' +
     'People who are only on the newest list have no code. ' +
     'Check the addresses of people whose name has changed, or who share a name. ' +
-    'Polling stations and the other registrars need the earlier list.',
+    'Polling stations and the other registrars need the earlier list.') as string,
   id: 'Id of the election',
-  compareTerms:
-    'Compare all of this with the announcement, also the administrator and the id. ' +
-    'Another administrator can publish a copy with the same name.',
+  compareTerms: ('Compare all of this with the announcement, also the administrator and the id. ' +
+    'Another administrator can publish a copy with the same name.') as string,
   ownFiles: 'You see what this desk has.',
   asOf: (time: string) => `You see how things stood at ${time}.`,
   groupsOf: (count: number): string => `${count} groups of voters`,

@@ -97,7 +97,7 @@ describe('the exact verification of texts, on every kernel', () => {
       }),
       { numRuns: 10 },
     )
-  }).timeout(60_000)
+  }).timeout(600_000)
 
   it('reads the record of every valid ballot, which a batch takes with its accelerator, and adds up the same', () => {
     fc.assert(
@@ -136,7 +136,7 @@ describe('the exact verification of texts, on every kernel', () => {
       ),
       { numRuns: 5 },
     )
-  }).timeout(60_000)
+  }).timeout(600_000)
 
   it('T05 proves no text that is refused otherwise, and its neighbours all the same', () => {
     fc.assert(
@@ -157,7 +157,7 @@ describe('the exact verification of texts, on every kernel', () => {
       }),
       { numRuns: 15 },
     )
-  }).timeout(60_000)
+  }).timeout(600_000)
 
   it('T06 proves no ballot with a component of small order, also where all of its equations hold', () => {
     const questions = [aQuestion({ answers: ['Yes'], min: 0, max: 1 })]

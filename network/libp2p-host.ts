@@ -12,7 +12,7 @@ import { EARLY } from './early-streams.ts'
 import { startError } from './errors.ts'
 import type { createGossip, Gossip, gossipService } from './gossip.ts'
 import type { HostLogLevel, Libp2pOptions, Libp2pTransport } from './host.ts'
-import { createNode, type Node, pingProtocol, type Transports } from './libp2p-node.ts'
+import { createNode, type Node, pingProtocol, type Resolvers, type Transports } from './libp2p-node.ts'
 import { BROKEN_FRAME_POINTS, GOSSIP_CHECK_MS, REJECTED_MESSAGE_POINTS } from './limits.ts'
 import { Membership } from './membership.ts'
 import { protocolId } from './names.ts'
@@ -37,6 +37,7 @@ import {
 /** The parts of a host that depend on the platform. */
 export interface Platform {
   readonly transports: Transports
+  readonly resolvers?: Resolvers
   /** Absent if hosts on this platform take no part in gossip. */
   readonly gossip?: { readonly service: typeof gossipService; readonly over: typeof createGossip }
 }
@@ -53,6 +54,7 @@ export async function createHost(options: Libp2pOptions, platform: Platform): Pr
     privateKey: options.privateKey ?? randomBytes(32),
     listen: options.listen,
     transports: platform.transports,
+    resolvers: platform.resolvers,
     isDenied: scores.isDenied,
     ...(options.metrics && { metrics: options.metrics }),
     ...(options.tuning?.maxConnections && { maxConnections: options.tuning.maxConnections }),

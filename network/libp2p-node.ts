@@ -26,12 +26,15 @@ import type { PeerName } from './types.ts'
 import { paced } from './wire.ts'
 
 export type Transports = NonNullable<Libp2pOptions['transports']>
+export type Resolvers = NonNullable<NonNullable<Libp2pOptions['connectionManager']>['resolvers']>
 
 export interface NodeOptions {
   readonly networkId: Uint8Array
   readonly privateKey: Uint8Array
   readonly listen: readonly string[]
   readonly transports: Transports
+  /** Without them, `/dnsaddr` cannot be dialled. */
+  readonly resolvers?: Resolvers | undefined
   /** The gossipsub service. Without it, the node takes no part in gossip. */
   readonly gossip?: ServiceFactoryMap[string]
   readonly isDenied: (peer: PeerName) => boolean
@@ -105,6 +108,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
       addressDialTimeout: limits.DIAL_TIMEOUT_MS,
       // bootstrap.ts redials the peers to which connections are kept.
       reconnectRetries: 0,
+      resolvers: options.resolvers ?? {},
     },
     // pings.ts replaces it.
     connectionMonitor: { enabled: false },

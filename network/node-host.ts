@@ -2,6 +2,7 @@
 // Must be the first import, because libp2p 3 calls Promise.withResolvers, which Node.js 20 lacks.
 import './older-engines.ts'
 import { tcp } from '@libp2p/tcp'
+import { dnsaddrResolvers } from './dnsaddr.ts'
 import type { Libp2pOptions, Libp2pTransport } from './host.ts'
 import { createHost } from './libp2p-host.ts'
 import { limitedWebSockets } from './web-sockets.ts'
@@ -11,6 +12,7 @@ export async function createNodeHost(options: Libp2pOptions): Promise<Libp2pTran
   const gossip = options.gossip ? await import('./gossip.ts') : undefined
   return createHost(options, {
     transports: [tcp(), limitedWebSockets()],
+    resolvers: dnsaddrResolvers(),
     ...(gossip && { gossip: { service: gossip.gossipService, over: gossip.createGossip } }),
   })
 }

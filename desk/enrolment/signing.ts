@@ -72,10 +72,14 @@ export async function signAll(
  * Whether a roll is that of a reserve that is not needed so far. With an accepted roll it would be decrypted
  * too, and the difference of the two results would show the credentials of voters who are in only one.
  */
-function isSpare({ situation }: ElectionVisit, roll: MadeRoll): boolean {
+function isSpare({ uuid, situation }: ElectionVisit, roll: MadeRoll): boolean {
+  if (roll.election === uuid) return false
   const isIt = ({ record }: ElectionWithCeremony): boolean => record.draft.uuid === roll.election
   const exchange = situation.exchanges?.find(isIt)
-  const isReserve = exchange !== undefined && exchangeIn(exchange.record.draft.questions)?.isReserve === true
+  // Without the exchanges, the desk could not compare the groups either.
+  if (exchange === undefined)
+    throw new OfficeError('no-peer', 'the network has not said which exchanges there are; try again')
+  const isReserve = exchangeIn(exchange.record.draft.questions)?.isReserve === true
   return isReserve && !heldExchanges(situation).some(isIt)
 }
 

@@ -155,6 +155,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
         ...list,
         key: keyPath(desk, 'registrar'),
         timeout: FINALITY_TIMEOUT_S,
+        refusesSpareReserve: true,
       }
       try {
         if (comparing === 'sign') await signRollFile(uuid, path, options, person)

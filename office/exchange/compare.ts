@@ -1,7 +1,7 @@
 /** Compares a registrar's roll with the exchanges of its election before it is signed. */
 import { durationText, equalBytes, toHex } from '../../base/index.ts'
 import type { Client } from '../../client/index.ts'
-import { exchangeIn, groupOf } from '../../election/any/index.ts'
+import { exchangeIn, groupOf, isReserveOf } from '../../election/any/index.ts'
 import { type ElectionRecord, exchangeFault } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, orFail } from '../error.ts'
@@ -66,6 +66,29 @@ export async function confirmShortExchanges(client: Client, uuid: string, desk: 
     'not-confirmed',
     'nothing was signed. Tell the other registrars, and ask the administrator for a new draft',
   )
+}
+
+/**
+ * Warns and asks before a registrar signs the roll of a reserve whose first exchange is not abandoned. With
+ * `refuses`, it fails instead.
+ */
+export async function confirmReserve(
+  client: Client,
+  { draft, roll }: ElectionRecord,
+  refuses: boolean,
+  desk: Desk,
+): Promise<void> {
+  const stated = exchangeIn(draft.questions)
+  if (stated?.isReserve !== true || roll !== undefined) return
+  const election = orFail(await client.election(stated.election))
+  const first = orFail(await client.exchanges(election)).find((one) => isReserveOf(stated, one))
+  if (first?.read.record.phase === 'abandoned') return
+  desk.warn(
+    `exchange ${draft.uuid} is a reserve that is not needed so far. With a roll it is decrypted in any case, ` +
+      'and the two results show the credentials of voters who are in only one',
+  )
+  if (!refuses && (await desk.confirms(['You are about to sign its roll all the same.']))) return
+  throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')
 }
 
 /** Shows the tickets and ballots of each exchange, and warns of voters who are not on the roll. */

@@ -22,7 +22,12 @@ import {
 } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { OfficeError, ofFile, orFail } from '../error.ts'
-import { confirmShortExchanges, requireExchanged, requireOwnTickets } from '../exchange/compare.ts'
+import {
+  confirmReserve,
+  confirmShortExchanges,
+  requireExchanged,
+  requireOwnTickets,
+} from '../exchange/compare.ts'
 import { warnOfUncomparedGroups } from '../exchange/groups.ts'
 import { readText } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
@@ -66,6 +71,8 @@ export interface SignedRoll {
 
 /** Options of {@link publishRollFile} and {@link signRollFile}. */
 export interface SigningOptions extends OfficeOptions, ListOptions {
+  /** Refuses the roll of a reserve that is not needed, for callers that cannot ask. */
+  readonly refusesSpareReserve?: boolean
   /** Signs a roll even if it does not follow from the exchanges of the election. */
   readonly despiteExchange?: boolean
   /** Goes on without the voters of exchanges that were abandoned, together with their reserve. */
@@ -197,6 +204,7 @@ async function requireRight(
   await confirmTerms(record, desk)
   await warnOfDescriptions(client, uuid, desk)
   await showBeforeSigning(orFail(await client.custody(uuid)), desk)
+  await confirmReserve(client, record, options.refusesSpareReserve === true, desk)
   if (options.despiteExchange === true) {
     requireOwnTickets(record, roll)
     desk.warn('this roll is not compared with the exchanges of the election, as you asked')

@@ -69,7 +69,8 @@ export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promi
     const { codeSets = {} } = await folder.journal.read()
     for (const hash of Object.keys(codeSets))
       await rm(directoryOf(folder, hash), { recursive: true, force: true })
-    await folder.journal.change((before) => ({ ...before, codeSets: undefined }))
+    // The list of the desk's own codes counts, also if the clerk has compared their roll with another one.
+    await folder.journal.change((before) => ({ ...before, codeSets: undefined, comparedLists: undefined }))
   })
 }
 

@@ -24,7 +24,7 @@ import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit 
 import { isCosigned, mayReplaceRoll, type Situation } from '../tasks/index.ts'
 import { optionsForm, optionsFrom } from './choices.ts'
 import { useList } from './code-sets.ts'
-import { hasComparedAccepted } from './compared-list.ts'
+import { adoptIfFitting } from './compared-list.ts'
 import { differencesOf, type ListView, storeList, viewList } from './list.ts'
 import { replaceRoll } from './replace.ts'
 
@@ -77,10 +77,8 @@ ${
   }
 }
 
-/** Whether the list belongs to a roll that cannot be replaced. */
-function isFixed(election: ElectionVisit): boolean {
-  const { situation } = election
-  if (hasComparedAccepted(election)) return true
+/** Whether the voters have codes from this desk that cannot be replaced. */
+function isFixed({ situation }: ElectionVisit): boolean {
   return situation.files.roll !== undefined && !mayReplaceRoll(situation)
 }
 
@@ -244,6 +242,7 @@ async function taken(visit: Visit, election: ElectionVisit, sent: Form): Promise
   if (!list.ok) return { goTo }
   const voters = { ...offered, voters: list.value.voters.length }
   if (!replacesRoll(situation)) {
+    await adoptIfFitting(election, voters, list.value.voters)
     await useList(folder, voters)
     return { goTo }
   }

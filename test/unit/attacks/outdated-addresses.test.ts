@@ -128,6 +128,9 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
           /An earlier list of voters was accepted/,
         )
         assert.match((await later.open(`voters?election=${election}`)).text, /Ben/)
+
+        await bringList(later, election, OLD.replace('b@old.org', 'b@right.org'))
+        assert.match((await later.open(`voters?election=${election}`)).text, /b@right\.org/)
       },
       { protocolVersion: 4, registrars: 3, registrar: 'registrar 3' },
     ))

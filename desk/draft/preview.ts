@@ -13,7 +13,7 @@ export function questionsHtml(texts: Texts, questions: readonly AnyQuestion[]): 
       question,
       i,
     ) => html`<section class="ballot"><h3>${questions.length > 1 ? html`<span class="place">${t.questionOf(i + 1)}</span>` : undefined}${foreign(question.question)}</h3>
-<p class="quiet">${ruleOf(texts, question)}</p>${blankHtml(texts, question)}${answersHtml(question)}
+<p class="quiet">${ruleOf(texts, question)}</p>${gradesHtml(question)}${blankHtml(texts, question)}${answersHtml(question)}
 ${isNumbers(question) ? html`<p class="quiet">${t.counted.published}</p>` : undefined}</section>`,
   )}`
 }
@@ -28,6 +28,13 @@ function ruleOf(texts: Texts, question: AnyQuestion): string {
     return `${t.counted.gradeRule(grades.join(', '))} ${t.counted.bestGrade} (${grades[0]})`
   if (method === 'approval' || method === 'score') return t.counted.gradeRule(`0–${settings?.most ?? 1}`)
   return t.counted.rankRule
+}
+
+/** Lists the grades, because the name of one can look like a list of several. */
+function gradesHtml(question: AnyQuestion): Html | undefined {
+  const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
+  const items = grades.map((grade) => html`<li>${foreign(grade)}</li>`)
+  return grades.length === 0 ? undefined : html`<ol class="quiet">${items}</ol>`
 }
 
 /** Says if a ranking or grading forbids a blank vote. The rule of a plain question already says it. */

@@ -1,4 +1,5 @@
 /** Shows a registrar the name, questions, author and times that the network has for an election, before it signs. */
+import { readDescription } from '../../client/index.ts'
 import type { ElectionDraft } from '../../ledger/index.ts'
 import { isShortElection } from '../../office/records/terms.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
@@ -16,6 +17,7 @@ export function termsSection(
 ): Html {
   const { name, description, questions, opensAt, closesAt } = draft
   const t = texts.draft
+  const hasTranslations = readDescription(description).file !== undefined
   return html`<h2>${t.title}</h2><div class="sheet"><h2>${foreign(name)}</h2>
 ${description === '' ? undefined : html`<p class="lines">${foreign(description)}</p>`}
 ${questionsHtml(texts, questions)}</div>
@@ -26,5 +28,6 @@ ${facts([
   [t.closes, html`${zonedText(texts, closesAt, timeZone)}<br>${lengthText(texts, closesAt - opensAt)}`],
 ])}
 <p>${texts.elections.compareTerms}</p>
+${hasTranslations ? html`<p class="panel">${texts.elections.readTranslations}</p>` : undefined}
 ${isShortElection(draft) ? html`<p class="panel">${t.warnings.short}</p>` : undefined}`
 }

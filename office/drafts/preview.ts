@@ -29,8 +29,15 @@ function questionPreview(question: AnyQuestion, number: string): readonly string
   return [
     `${number}${oneLine(question.question)}  (${ruleText(question)})`,
     ...answerLines(question),
+    ...gradeLines(question),
     ...tieLines(question),
   ]
+}
+
+/** A line for each grade, because the name of one can look like a list of several. */
+function gradeLines(question: AnyQuestion): readonly string[] {
+  const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
+  return grades.map((grade, i) => `   grade ${i + 1} of ${grades.length}: ${oneLine(grade)}`)
 }
 
 /** A line for each answer. The candidates of a list stand below it. */

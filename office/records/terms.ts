@@ -1,4 +1,5 @@
 /** Shows a registrar the terms of an election as the chain has them. A draft file can say something else. */
+import { readDescription } from '../../client/index.ts'
 import type { ElectionDraft, ElectionRecord } from '../../ledger/index.ts'
 import type { Desk } from '../desk.ts'
 import { draftPreview, durationText } from '../drafts/preview.ts'
@@ -24,6 +25,11 @@ export function showTerms(draft: ElectionDraft, desk: Desk): void {
     desk.progress(
       'Some characters are written from RIGHT TO LEFT, so voters may see the words in another order than ' +
         "this terminal. Read the texts on the observers' page or at the desk.",
+    )
+  if (readDescription(description).file !== undefined)
+    desk.progress(
+      'It has TRANSLATIONS, which are not shown here and can mislead voters. ' +
+        "Read the questions on the observers' page in each language, also in that of the original.",
     )
   if (isShortElection(draft))
     desk.progress(`Voters have LESS THAN A DAY: it is open for ${durationText(closesAt - opensAt)}.`)

@@ -20,5 +20,11 @@ export function translationOf(
 ): { readonly language: string; readonly text: string } | undefined {
   const texts = Object.hasOwn(known, language) ? known[language] : undefined
   const found = texts !== undefined && Object.hasOwn(texts, text) ? texts[text] : undefined
-  return found === undefined || found === text ? undefined : { language, text: found }
+  const isShown = found !== undefined && found !== text && found.length <= maxLengthFor(text)
+  return isShown ? { language, text: found } : undefined
+}
+
+/** Maximum length of a translation. A longer one could push the original out of sight. */
+function maxLengthFor(original: string): number {
+  return 80 + 8 * original.length
 }

@@ -14,6 +14,9 @@ export const ELECTIONS: Texts['elections'] = {
   compareTerms:
     'Vergleichen Sie alles mit der Bekanntmachung, auch Verwaltung und Kennung. ' +
     'Eine andere Verwaltung kann eine Kopie mit demselben Namen veröffentlichen.',
+  readTranslations:
+    'Diese Abstimmung hat Übersetzungen, die hier fehlen und irreführen können. ' +
+    'Lesen Sie die Fragen auf der Ergebnisseite in jeder Sprache, auch in der des Originals.',
   ownFiles: 'Sie sehen, was auf diesem Computer ist.',
   asOf: (time) => `Sie sehen den Stand von: ${time}.`,
   groupsOf: (count) => `${count} Wählergruppen`,

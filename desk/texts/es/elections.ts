@@ -14,6 +14,9 @@ export const ELECTIONS: Texts['elections'] = {
   compareTerms:
     'Compare todo con la convocatoria, también el administrador y el identificador. ' +
     'Otro administrador puede publicar una copia con el mismo nombre.',
+  readTranslations:
+    'Esta votación tiene traducciones que no se muestran aquí y pueden confundir. ' +
+    'Lea las preguntas en la página de resultados en cada idioma, también en el del original.',
   ownFiles: 'Aquí ve lo que hay en este ordenador.',
   asOf: (time) => `Aquí ve los últimos datos recibidos (${time}).`,
   groupsOf: (count) => `${count} grupos de votantes`,

@@ -14,6 +14,9 @@ export const ELECTIONS: Texts['elections'] = {
   compareTerms:
     '管理部門とIDも含めて、告示と照らし合わせてください。' +
     '別の管理部門が同じ名前の複製を公開することもできます。',
+  readTranslations:
+    'この投票には翻訳があります。ここには表示されず、誤解を招くおそれがあります。' +
+    '結果ページで、原文の言語も含めて各言語の質問を確認してください。',
   ownFiles: 'このパソコンにある内容を表示しています。',
   asOf: (time) => `${time}の状況を表示しています。`,
   groupsOf: (count) => `${count}の有権者グループ`,

@@ -95,6 +95,22 @@ describe('an election whose times differ from those in the file of its administr
     assert.match(termsSection(TEXTS, draft, 'Town', 'UTC').text, /cannot leave this question blank/)
   })
 
+  it('is shown with each of its grades, and with a warning of its translations', () => {
+    const extra = JSON.stringify({
+      type: 'ScoreVoting',
+      method: 'MajorityJudgment',
+      grades: ['Top', 'Good, Poor'],
+    })
+    const draft = aDraft({
+      description: `Translations: ${'a'.repeat(64)}`,
+      questions: [{ type: 'NonHomomorphic', question: 'Council', answers: ['A', 'B'], extra }],
+    })
+    const lines: string[] = []
+    showTerms(draft, { progress: (line: string) => lines.push(line) } as never)
+    assert.match(lines.join('\n'), /grade 2 of 2: Good, Poor.*TRANSLATIONS/s)
+    assert.match(termsSection(TEXTS, draft, 'Town', 'UTC').text, /<li><bdi>Good, Poor<.*has translations/s)
+  })
+
   it('cannot hide a question from the terms by making it look like an exchange', () => {
     const hidden = exchangeQuestion({ election: uuid, weight: 1n, group: 0, groups: 1, isReserve: false })
     const draft = aDraft({ questions: [...aDraft().questions, hidden] })

@@ -1,5 +1,20 @@
 import { strict as assert } from 'node:assert'
 import { foreign } from '../../../pages/parts/element.ts'
+import { learn, speak, translationOf } from '../../../pages/parts/original.ts'
+
+describe('an administrator that pushes an original out of sight with a long translation', () => {
+  after(() => {
+    speak('')
+    learn({})
+  })
+
+  it('has only the original shown', () => {
+    speak('en')
+    learn({ en: { Ada: 'B'.repeat(104), Ben: 'A'.repeat(105) } })
+    assert.equal(translationOf('Ada')?.text.length, 104)
+    assert.equal(translationOf('Ben'), undefined)
+  })
+})
 
 describe('an administrator that turns the words of an answer round with controls of direction', () => {
   after(() => Reflect.deleteProperty(globalThis, 'document'))

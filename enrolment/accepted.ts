@@ -46,10 +46,10 @@ export function withAcceptedRolls(
   }
   const rolls = new Map(merged.rolls)
   const named = new Map<string, Named>()
+  const groupOf = (uuid: string): string => `${exchanges.get(uuid)?.weight} ${exchanges.get(uuid)?.group}`
   /** Leaves out the people of accepted groups, as the signers of a later group did. */
   const withoutOtherGroups = (election: string, entries: readonly Found[]): readonly Found[] => {
-    const group = exchanges.get(election)?.group
-    const others = [...named].filter(([uuid]) => exchanges.get(uuid)?.group !== group)
+    const others = [...named].filter(([uuid]) => groupOf(uuid) !== groupOf(election))
     return entries.filter(({ person }) => !others.some(([, { claimants }]) => claimants.has(person)))
   }
   const find = (election: string, hash: string): Named | undefined => {

@@ -25,7 +25,8 @@ export async function runGenerate(options: CredentialsOptions, context: Context)
     ...(reserve === undefined
       ? []
       : [
-          `  ${made.reserveRoll}  public: the same letters for the exchange in reserve; publish it with`,
+          `  ${made.reserveRoll}  public: the same letters for the exchange in reserve;`,
+          '    publish it only if the first exchange is abandoned, with',
           `    psephos roll publish ${reserve} ${made.reserveRoll} --key REGISTRAR.key ...`,
         ]),
   )

@@ -6,6 +6,7 @@ import { ENROLMENTS_BYTES_MAX } from '../../office/limits.ts'
 import { foreign, type Html, html } from '../../office/report/html.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
+import { versionOf } from '../folder/json-file.ts'
 import { actions, button, choices, form, hidden } from '../frame/parts.ts'
 import { namesText } from '../names.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
@@ -36,7 +37,7 @@ export interface Agreement {
 }
 
 export async function agreementOf(
-  { folder, situation }: ElectionVisit,
+  { folder, journal, situation }: ElectionVisit,
   counted: Counted,
 ): Promise<Agreement> {
   const hashes = await rollHashes(folder, counted)
@@ -50,9 +51,12 @@ export async function agreementOf(
   const open = records.filter(({ roll, phase }) => roll === undefined && phase !== 'abandoned')
   const lacking = records.filter((record) => !signersIn(record, true).some(isMe))
   const others = open.flatMap((record) => signersIn(record, false)).filter((key) => !isMe(key))
+  // Signing counts the files again, which can give other rolls.
+  const isListNew =
+    open.length > 0 && counted.list !== undefined && counted.list !== versionOf(journal.voters)
   return {
-    isToSign: open.some((record) => lacking.includes(record)),
-    isSigned: lacking.length === 0,
+    isToSign: isListNew || open.some((record) => lacking.includes(record)),
+    isSigned: !isListNew && lacking.length === 0,
     differing: [...new Set(others.map(situation.nameOf))],
   }
 }

@@ -19,7 +19,7 @@ export interface Overlap {
   readonly isUnknown: boolean
 }
 
-/** Returns the exchanges and reserves of the other groups with the same weight. A person has only one weight. */
+/** Returns the exchanges and reserves of all other groups, also of other weights: a list can be corrected. */
 export function otherGroups({ situation }: ElectionVisit, roll: MadeRoll): readonly ElectionRecord[] {
   const records = (situation.exchanges ?? []).map(({ record }) => record)
   const own = records.find(({ draft }) => draft.uuid === roll.election)
@@ -27,7 +27,7 @@ export function otherGroups({ situation }: ElectionVisit, roll: MadeRoll): reado
   if (stated === undefined || own?.roll !== undefined || own?.phase === 'abandoned') return []
   return records.filter(({ draft }) => {
     const other = exchangeIn(draft.questions)
-    return other?.weight === stated.weight && other.group !== stated.group
+    return other?.weight !== stated.weight || other.group !== stated.group
   })
 }
 

@@ -111,6 +111,8 @@ interface Clerk extends ReturnType<typeof desksOf> {
   paperPeople(): Promise<readonly string[] | undefined>
   /** For each exchange with a published roll, whether it is in reserve. */
   published(): readonly boolean[]
+  /** Takes another list of voters. */
+  correct(list: string): Promise<void>
 }
 
 /** With the long list, the clerk's functions take the number of a group in place of a weight. */
@@ -118,9 +120,12 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
   return atADesk(
     async ({ browser, chain, folder }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'hidden' })
-      const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(list) })
-      const seen = /name="seen" value="(\w+)"/.exec(page.text)![1]!
-      await browser.send('voters', { election, does: 'take', seen })
+      const takeList = async (text: string): Promise<void> => {
+        const page = await browser.send('voters', { election, does: 'bring', list: Buffer.from(text) })
+        const seen = /name="seen" value="(\w+)"/.exec(page.text)![1]!
+        await browser.send('voters', { election, does: 'take', seen })
+      }
+      await takeList(list)
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
       const record = (id: string) => ledger.recordOf(chain, id)
       const drafts = elections(chain.state).flatMap(({ draft }) => (exchangeIn(draft.questions) ? draft : []))
@@ -168,6 +173,7 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
           for (let voters = 1; voters <= 9; voters++)
             send('registrar 1', splitRoll(idOf(weight), clerk, ledger.aRoll(voters), false)[0]!)
         },
+        correct: takeList,
         published: () =>
           drafts
             .filter(({ uuid }) => record(uuid).rolls.length > 0)
@@ -188,6 +194,21 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
     { protocolVersion: 4, registrars: 3 },
   )
 }
+
+describe('a person whose number of votes is corrected after the roll of the old number was accepted', () => {
+  it('does not get on the roll of the new number, although a desk has kept that ballot', () =>
+    withClerk(async ({ entry, file, bring, sign, coSign, correct }) => {
+      const both = [await entry('ada'), await entry('cy')]
+      await bring(file(1, both), file(2, both), file(3, [...both, await entry('ben', 900, 'c')]))
+      await sign()
+      assert.equal(coSign(1), 2)
+      await correct(LIST.replace('ben@x.example;1', 'ben@x.example;5'))
+      await sign()
+      assert.match(await bring(file(1, both)), /Ben/)
+      await sign()
+      assert.equal(coSign(5), 1)
+    }))
+})
 
 describe('a reserve that is not needed', () => {
   it('gets no roll from the desk, so that no second result can be compared with the first', () =>

@@ -3,13 +3,8 @@
  * this list counts. A newer one can give namesakes other numbers, and a strike would then hit the wrong one.
  */
 import { toHex } from '../../base/index.ts'
-import { finderOf } from '../../office/voters/compare.ts'
-import { readRegister } from '../../office/voters/register.ts'
-import type { Voter } from '../../office/voters/voter-list.ts'
-import type { ElectionVisit } from '../elections/situation.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { versionOf } from '../folder/json-file.ts'
-import { keptRegister } from './kept-register.ts'
 
 /** Notes the list of a roll. Unless `replaces` is set, the first one stays, as the kept register does. */
 export async function noteComparedList(
@@ -36,22 +31,4 @@ export async function settleComparedList({ journal }: ElectionFolder, acceptedHa
     offered: undefined,
     isListOutdated: true,
   }))
-}
-
-/**
- * Lets a list that the clerk brings after the acceptance count in place of the compared one, if it has all
- * people of the kept register with their numbers. The maker of the codes may have sent it as the right version.
- */
-export async function adoptIfFitting(
-  election: ElectionVisit,
-  list: StoredList,
-  voters: readonly Voter[],
-): Promise<void> {
-  const register = await keptRegister(election)
-  const accepted = election.situation.election?.record.roll
-  if (register === undefined || accepted === undefined) return
-  const find = finderOf(voters)
-  const people = await readRegister(election.uuid, register)
-  if (people.every((person) => find(person) !== undefined))
-    await noteComparedList(election.folder, accepted.hash, list, true)
 }

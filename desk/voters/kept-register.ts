@@ -10,8 +10,10 @@ import { OfficeError } from '../../office/error.ts'
 import { writeTable } from '../../office/spreadsheet.ts'
 import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../office/voters/compare.ts'
 import { readRegister } from '../../office/voters/register.ts'
+import type { Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
-import type { ElectionFolder } from '../folder/election.ts'
+import type { ElectionFolder, StoredList } from '../folder/election.ts'
+import { noteComparedList } from './compared-list.ts'
 
 /** Returns the path at which the register of a roll is kept. */
 export function keptPath({ path }: ElectionFolder, rollHash: Uint8Array): string {
@@ -58,4 +60,22 @@ export async function keptRegister({ folder, situation }: ElectionVisit): Promis
   const accepted = situation.election?.record.roll
   const path = accepted && keptPath(folder, accepted.hash)
   return path !== undefined && (await exists(path)) ? path : undefined
+}
+
+/**
+ * Lets a list that the clerk brings after the acceptance count in place of the compared one, if it has all
+ * people of the kept register with their numbers. The maker of the codes may have sent it as the right version.
+ */
+export async function adoptIfFitting(
+  election: ElectionVisit,
+  list: StoredList,
+  voters: readonly Voter[],
+): Promise<void> {
+  const register = await keptRegister(election)
+  const accepted = election.situation.election?.record.roll
+  if (register === undefined || accepted === undefined) return
+  const find = finderOf(voters)
+  const people = await readRegister(election.uuid, register)
+  if (people.every((person) => find(person) !== undefined))
+    await noteComparedList(election.folder, accepted.hash, list, true)
 }

@@ -24,7 +24,7 @@ import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit 
 import { isCosigned, mayReplaceRoll, type Situation } from '../tasks/index.ts'
 import { optionsForm, optionsFrom } from './choices.ts'
 import { useList } from './code-sets.ts'
-import { adoptIfFitting } from './compared-list.ts'
+import { adoptIfFitting } from './kept-register.ts'
 import { differencesOf, type ListView, storeList, viewList } from './list.ts'
 import { replaceRoll } from './replace.ts'
 

@@ -7,7 +7,7 @@ import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import { peerOf, usablePeerAt } from './addresses.ts'
 import type { Resolvers } from './libp2p-node.ts'
 import { MAX_ADDRESSES_PER_PEER } from './limits.ts'
-import { MAX_IDENTITY_FIELD_BYTES } from './wire-limits.ts'
+import { MAX_REPORTED_ADDRESS_BYTES } from './wire-limits.ts'
 
 const PREFIX = 'dnsaddr='
 
@@ -21,7 +21,7 @@ export function dnsaddrResolvers(readTexts: ReadTexts = readTextsFromDns): Resol
     const records = await readTexts(`_dnsaddr.${nameIn(address)}`, options?.signal)
     return records
       .map((strings) => strings.join(''))
-      .filter((text) => text.startsWith(PREFIX) && text.length <= MAX_IDENTITY_FIELD_BYTES)
+      .filter((text) => text.startsWith(PREFIX) && text.length <= MAX_REPORTED_ADDRESS_BYTES)
       .filter((text) => peer === undefined || text.endsWith(`/p2p/${peer}`))
       .slice(0, MAX_ADDRESSES_PER_PEER)
       .map((text) => text.slice(PREFIX.length))

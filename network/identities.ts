@@ -4,8 +4,9 @@
  */
 import type { Identify } from '@libp2p/identify'
 import { assert } from '../base/index.ts'
+import { isEd25519Key } from './handshake.ts'
 import { MAX_ADDRESSES_PER_PEER } from './limits.ts'
-import { MAX_IDENTITY_FIELD_BYTES, MAX_IDENTITY_PROTOCOLS } from './wire-limits.ts'
+import { MAX_REPORTED_ADDRESS_BYTES } from './wire-limits.ts'
 
 /** The fields of an identity that hosts use. */
 interface Identity {
@@ -14,18 +15,18 @@ interface Identity {
   readonly protocols: readonly string[]
 }
 
-/** Makes the service drop unused fields, such as signed records and observed addresses, and long ones. */
+/** Makes the service drop unused fields, such as signed records and observed addresses, and unsafe ones. */
 export function limitIdentities(service: Identify): void {
   const inside = service as unknown as { _identify(...values: unknown[]): Promise<Identity> }
   assert(typeof inside._identify === 'function', 'the identify service has a method that reads the answer')
   const read = inside._identify.bind(inside)
-  const isShort = (bytes: Uint8Array): boolean => bytes.length <= MAX_IDENTITY_FIELD_BYTES
+  const isShort = (bytes: Uint8Array): boolean => bytes.length <= MAX_REPORTED_ADDRESS_BYTES
   inside._identify = async (...values) => {
     const { publicKey, listenAddrs, protocols } = await read(...values)
     return {
-      publicKey: publicKey && isShort(publicKey) ? publicKey : undefined,
+      publicKey: publicKey && isEd25519Key(publicKey) ? publicKey : undefined,
       listenAddrs: listenAddrs.slice(0, MAX_ADDRESSES_PER_PEER).filter(isShort),
-      protocols: protocols.slice(0, MAX_IDENTITY_PROTOCOLS),
+      protocols,
     }
   }
 }

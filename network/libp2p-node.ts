@@ -3,7 +3,6 @@
  * the transports and whether there is gossip, so that a page loads only what it can use.
  */
 import type { GossipSub } from '@chainsafe/libp2p-gossipsub'
-import { noise } from '@chainsafe/libp2p-noise'
 import { privateKeyFromRaw } from '@libp2p/crypto/keys'
 import { type Identify, identify } from '@libp2p/identify'
 import type { Connection, Libp2p, PeerId, PrivateKey } from '@libp2p/interface'
@@ -15,6 +14,7 @@ import { Uint8ArrayList } from 'uint8arraylist'
 import { assert, concat } from '../base/index.ts'
 import { publicKeyOf } from '../crypto/index.ts'
 import type { Validating } from './gossip.ts'
+import { strictNoise } from './handshake.ts'
 import { limitIdentities } from './identities.ts'
 import * as limits from './limits.ts'
 import { muxer } from './muxer.ts'
@@ -87,7 +87,7 @@ export async function createNode(options: NodeOptions): Promise<Node> {
     transports: [...options.transports],
     // The only hook that gets every connection before its first byte is read.
     connectionProtector: () => ({ protect: async (connection) => paced(connection) }),
-    connectionEncrypters: [noise()],
+    connectionEncrypters: [strictNoise()],
     streamMuxers: [
       muxer({
         maxInboundStreams: limits.MAX_STREAMS_PER_CONNECTION,

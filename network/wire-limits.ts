@@ -22,10 +22,8 @@ export const MAX_STREAM_REPLIES = 8
 export const MAX_PING_STREAM_BYTES = 1024
 /** Maximum bytes with which a peer identifies. Ours need about 2 KiB, and the library would decode 80. */
 export const MAX_IDENTITY_BYTES: number = 16 * 1024
-/** Maximum bytes of a key or an address in an identity. A name in the DNS has at most 253. */
-export const MAX_IDENTITY_FIELD_BYTES = 320
-/** Maximum protocols that are read from an identity. */
-export const MAX_IDENTITY_PROTOCOLS = 128
+/** Maximum bytes of an address that a peer reports. A name in the DNS has at most 253. */
+export const MAX_REPORTED_ADDRESS_BYTES = 320
 /** Maximum frames behind an unsent one. Streams wait while a connection is full, but replies do not. */
 export const MAX_UNSENT_FRAMES = 16_384
 /** Maximum unsent bytes of a connection: the full windows of 32 streams. */

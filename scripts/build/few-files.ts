@@ -27,7 +27,8 @@ export function fewFiles(first: string, next: string): Plugin {
         const found = await resolve(path, { ...from, pluginData: known })
         const isOfPage = relative(ROOT, from.importer).startsWith(`pages${sep}`)
         if (!known.has(found.path)) known.set(found.path, isOfPage ? ofFirst : [...ofFirst!, ...ofNext!])
-        return found
+        // esbuild resolves it again, and so leaves out the modules that package.json excludes from browsers.
+        return undefined
       })
       onLoad({ filter: /\.(?:ts|json)$/ }, async ({ path }) => {
         const more = known.get(path)

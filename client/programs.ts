@@ -1,8 +1,7 @@
 /**
- * What Node.js programs import as `psephos/client`; web pages get `pages.ts`, which exports the same names. A program reaches peers over TCP, and from
- * Node.js 22 on also over WebSockets.
+ * What Node.js programs import as `psephos/client`; web pages get `pages.ts`, which exports the same names. A program reaches peers over TCP
+ * and WebSockets.
  */
-import { isWebSocket } from '../network/multiaddrs.ts'
 import { openLevelDatabase } from '../storage/index.ts'
 import type * as api from './api.ts'
 import { createClientTransport } from './connect.ts'
@@ -14,8 +13,8 @@ export { PsephosError, type PsephosErrorCode } from './error.ts'
 const NODE: Platform = {
   createTransport: createClientTransport,
   openDatabase: openLevelDatabase,
-  dials: 'web addresses such as https://vote.example.org/, TCP, and WebSockets from Node.js 22 on',
-  canDial: (address) => !isWebSocket(address) || typeof WebSocket !== 'undefined',
+  dials: 'web addresses such as https://vote.example.org/, TCP, and WebSockets',
+  canDial: () => true,
 }
 
 /** A light client: follows and verifies the headers of a network. */

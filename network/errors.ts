@@ -17,11 +17,6 @@ const DIAL_FAULTS: Faults = [
   ],
   [/DialDeniedError|ConnectionDeniedError/, 'refused', 'this peer is refused for breaking rules'],
   [/ECONNREFUSED/, 'unreachable', 'nobody listens there'],
-  [
-    /WebSocket is not defined/,
-    'unreachable',
-    'this Node.js dials no WebSockets: use a /tcp/ address, or Node.js 22',
-  ],
   [/NoValidAddressesError/, 'malformed', 'not an address over TCP or WebSockets'],
   [/TimeoutError/, 'timeout', 'no answer in time'],
   [/^/, 'unreachable', 'no connection'],

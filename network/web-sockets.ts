@@ -16,6 +16,7 @@ import {
   MAX_WEBSOCKET_SOCKETS,
   UPGRADE_TIMEOUT_MS,
 } from './limits.ts'
+import { dialWithLimits } from './web-socket-dials.ts'
 import { MAX_UPGRADE_BYTES, MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from './wire-limits.ts'
 
 type Transport = ReturnType<Transports[number]>
@@ -42,6 +43,7 @@ export function limitedWebSockets(upgradeMs: number = UPGRADE_TIMEOUT_MS): Trans
     const transport = create(components)
     const listenerOf = transport.createListener.bind(transport)
     transport.createListener = (options) => limited(listenerOf(options), upgradeMs)
+    dialWithLimits(transport)
     return transport
   }
 }

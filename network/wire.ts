@@ -2,7 +2,7 @@
  * Shares the thread between connections. Node.js hands over up to 2 MiB of a socket at once, which may be
  * 170,000 frames. Here a connection that has caused TURN_WORK stops reading and waits in a line, which slows
  * its sender down. Hosts take turns, because one of them may have hundreds of connections.
- * The standard WebSocket of browsers cannot pause, so a dialled WebSocket never waits.
+ * The standard WebSocket of browsers cannot pause, so a page never waits.
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'

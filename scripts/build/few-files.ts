@@ -20,15 +20,17 @@ export function fewFiles(first: string, next: string): Plugin {
       // Nothing is used of these imports. They only say which parts have which modules.
       initialOptions.logOverride = { 'ignored-bare-import': 'silent' }
       const [ofFirst, ofNext] = await Promise.all([first, next].map(importsOf))
+      // Modules that package.json keeps out of browsers must stay empty.
+      const { browser } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'))
       /** The modules that a part can take for granted. */
       const known = new Map([[join(ROOT, next), ofFirst]])
       onResolve({ filter: /^\./ }, async ({ path, pluginData, ...from }) => {
         if (from.kind !== 'dynamic-import' || pluginData === known) return undefined
         const found = await resolve(path, { ...from, pluginData: known })
+        if (browser[`./${relative(ROOT, found.path).replaceAll(sep, '/')}`] === false) return undefined
         const isOfPage = relative(ROOT, from.importer).startsWith(`pages${sep}`)
         if (!known.has(found.path)) known.set(found.path, isOfPage ? ofFirst : [...ofFirst!, ...ofNext!])
-        // esbuild resolves it again, and so leaves out the modules that package.json excludes from browsers.
-        return undefined
+        return found
       })
       onLoad({ filter: /\.(?:ts|json)$/ }, async ({ path }) => {
         const more = known.get(path)

@@ -6,9 +6,7 @@ import { failsWith } from './transport-suite.ts'
 describe('libp2p over WebSockets transport', () => {
   // libp2p is loaded with the first transport.
 
-  it('says what to do where it cannot dial', async () => {
-    // A Node.js that can dial finds that nobody listens.
-    const reason = 'WebSocket' in globalThis ? /127\.0\.0\.1/ : /Node\.js 22/
+  it('says if nobody listens at an address', async () => {
     const transport = await createLibp2pTransport({
       networkId: new Uint8Array(32),
       listen: [],
@@ -17,7 +15,7 @@ describe('libp2p over WebSockets transport', () => {
     })
     await transport.start()
     await assert.rejects(transport.dial('/ip4/127.0.0.1/tcp/9/ws'), (error: NetworkError) => {
-      assert.match(error.message, reason)
+      assert.match(error.message, /nobody listens there/)
       return failsWith('unreachable')(error)
     })
     await transport.stop()

@@ -100,8 +100,7 @@ describe('a peer that sends small or empty frames', () => {
     await eventually('the cut', () => ours.status !== 'open')
   })
 
-  // Node.js 20 cannot dial a WebSocket without a flag.
-  for (const suffix of typeof WebSocket === 'undefined' ? [''] : ['', '/ws'])
+  for (const suffix of ['', '/ws'])
     it(`gets about a thousand frames handled in a turn, and loses none (tcp${suffix})`, async () => {
       const { ours, theirs } = await connect(suffix)
       const handle = ours.muxer.handleFrame.bind(ours.muxer)

@@ -2,8 +2,9 @@
  * Counts the fields of a gossip frame before it is decoded, without allocating. The decoder's own limits multiply,
  * so within them one frame can take seconds and hundreds of megabytes.
  *
- * The decoder ignores the wire type of a field that it knows, and lets a field run past its parent. Both are refused
- * here, so that the decoder sees the same fields as this count.
+ * The decoder ignores the wire type of a field that it knows, lets a field run past its parent, and reads the
+ * padding of a number as further fields. All three are refused here, so that the decoder sees the same fields
+ * as this count.
  */
 import { MAX_GOSSIP_FRAME_FIELDS, MAX_TOPIC_NAME_BYTES } from './limits.ts'
 
@@ -26,6 +27,7 @@ const FRAME: Shape = { 1: SUBSCRIPTION, 2: MESSAGE, 3: CONTROL }
 const WIRE_NUMBER = 0
 const WIRE_BYTES = 2
 const MAX_VARINT_BYTES = 5
+const MAX_VARINT = 2 ** 32 - 1
 
 interface Scan {
   readonly bytes: Uint8Array
@@ -58,13 +60,13 @@ function fits(scan: Scan, shape: Shape, end: number): boolean {
   return true
 }
 
-/** Returns -1 if the number is cut off or too long. */
+/** Returns -1 if the number is cut off, padded, or has more than 32 bits. */
 function varint(scan: Scan, end: number): number {
   let value = 0
   for (let i = 0, weight = 1; i < MAX_VARINT_BYTES && scan.at < end; i++, weight *= 128) {
     const byte = scan.bytes[scan.at++]!
     value += (byte & 127) * weight
-    if (byte < 128) return value
+    if (byte < 128) return (i > 0 && byte === 0) || value > MAX_VARINT ? -1 : value
   }
   return -1
 }

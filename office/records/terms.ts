@@ -29,7 +29,7 @@ export function showTerms(draft: ElectionDraft, desk: Desk): void {
   if (readDescription(description).file !== undefined)
     desk.progress(
       'It has TRANSLATIONS, which are not shown here and can mislead voters. ' +
-        "Read the questions on the observers' page in each language, also in that of the original.",
+        "Read them on the observers' page. Do not sign while that page lacks them.",
     )
   if (isShortElection(draft))
     desk.progress(`Voters have LESS THAN A DAY: it is open for ${durationText(closesAt - opensAt)}.`)

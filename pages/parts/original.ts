@@ -14,6 +14,11 @@ export function learn(translations: Translations): void {
   known = translations
 }
 
+/** Returns all translations of the election; none if their file is missing. */
+export function learned(): Translations {
+  return known
+}
+
 /** Returns the translation of a text into the language of the page; undefined if there is none. */
 export function translationOf(
   text: string,
@@ -26,5 +31,5 @@ export function translationOf(
 
 /** Maximum length of a translation. A longer one could push the original out of sight. */
 function maxLengthFor(original: string): number {
-  return 80 + 8 * original.length
+  return 80 + 8 * original.replace(/[\s\p{C}]/gu, '').length
 }

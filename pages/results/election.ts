@@ -26,6 +26,7 @@ import { type Child, element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { countOf } from './counting/place.ts'
 import { resultTables, shareNote, turnoutTable } from './result.ts'
+import { translationsSection } from './translations.ts'
 import { section, table, votingAddress, type Words, ways } from './words.ts'
 
 /** An election as it was certified, and the names of the offices' holders. */
@@ -67,6 +68,7 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
         turnoutTable(words, figures, exchange === undefined && read.record.board !== undefined),
       ),
       figures.result === undefined && questionsSection(words, draft.questions),
+      exchange === undefined && translationsSection(words, draft.description),
       section(
         texts.dates,
         times(

@@ -16,7 +16,7 @@ export const ELECTIONS: Texts['elections'] = {
     'Eine andere Verwaltung kann eine Kopie mit demselben Namen veröffentlichen.',
   readTranslations:
     'Diese Abstimmung hat Übersetzungen, die hier fehlen und irreführen können. ' +
-    'Lesen Sie die Fragen auf der Ergebnisseite in jeder Sprache, auch in der des Originals.',
+    'Lesen Sie sie auf der Ergebnisseite. Unterschreiben Sie nicht, solange sie dort fehlen.',
   ownFiles: 'Sie sehen, was auf diesem Computer ist.',
   asOf: (time) => `Sie sehen den Stand von: ${time}.`,
   groupsOf: (count) => `${count} Wählergruppen`,

@@ -65,7 +65,7 @@ export const ELECTIONS = {
   compareTerms: ('Compare all of this with the announcement, also the administrator and the id. ' +
     'Another administrator can publish a copy with the same name.') as string,
   readTranslations: ('This election has translations, which are not shown here and can mislead voters. ' +
-    'Read the questions on the observers’ page in each language, also in that of the original.') as string,
+    'Read them on the observers’ page. Do not sign while that page lacks them.') as string,
   ownFiles: 'You see what this desk has.',
   asOf: (time: string) => `You see how things stood at ${time}.`,
   groupsOf: (count: number): string => `${count} groups of voters`,

@@ -16,7 +16,7 @@ export const ELECTIONS: Texts['elections'] = {
     'Otro administrador puede publicar una copia con el mismo nombre.',
   readTranslations:
     'Esta votación tiene traducciones que no se muestran aquí y pueden confundir. ' +
-    'Lea las preguntas en la página de resultados en cada idioma, también en el del original.',
+    'Léalas en la página de resultados. No firme mientras falten allí.',
   ownFiles: 'Aquí ve lo que hay en este ordenador.',
   asOf: (time) => `Aquí ve los últimos datos recibidos (${time}).`,
   groupsOf: (count) => `${count} grupos de votantes`,

@@ -16,7 +16,7 @@ export const ELECTIONS: Texts['elections'] = {
     'Un autre administrateur peut publier une copie portant le même nom.',
   readTranslations:
     'Ce vote a des traductions, absentes ici, qui peuvent induire en erreur. ' +
-    'Lisez les questions sur la page des résultats dans chaque langue, y compris l’originale.',
+    'Lisez-les sur la page des résultats. Ne signez pas tant qu’elles y manquent.',
   ownFiles: 'Vous voyez ce qui se trouve sur cet ordinateur.',
   asOf: (time) => `Vous voyez la dernière situation connue : ${time}.`,
   groupsOf: (count) => `${count} groupes d’électeurs`,

@@ -134,6 +134,8 @@ export const TEXTS: Texts = {
     abandoned: 'أُلغي',
   },
 
+  translations: 'الترجمات',
+  translationsMissing: 'للتصويت ترجمات، لكن ملفها غير موجود هنا. قد يُضاف لاحقًا.',
   questions: 'الأسئلة',
   blank: 'ورقة بيضاء',
   rule: (min, max, isBlankAllowed) => {

@@ -146,6 +146,9 @@ export const TEXTS: Texts = {
     abandoned: 'wurde abgebrochen',
   },
 
+  translations: 'Übersetzungen',
+  translationsMissing:
+    'Die Abstimmung hat Übersetzungen, aber ihre Datei fehlt hier. Sie kann später hinzukommen.',
   questions: 'Fragen',
   blank: 'Enthaltung',
   rule: (min, max, isBlankAllowed) => {

@@ -108,6 +108,9 @@ export const TEXTS = {
     abandoned: 'was abandoned',
   },
 
+  translations: 'Translations',
+  translationsMissing:
+    'The election has translations, but this site lacks their file. They can be added later.',
   questions: 'Questions',
   blank: 'Blank vote',
   rule: (min: number, max: number, isBlankAllowed: boolean): string => {

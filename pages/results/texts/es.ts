@@ -141,6 +141,9 @@ export const TEXTS: Texts = {
     abandoned: 'cancelada',
   },
 
+  translations: 'Traducciones',
+  translationsMissing:
+    'La votación tiene traducciones, pero aquí falta su archivo. Puede añadirse más tarde.',
   questions: 'Preguntas',
   blank: 'Voto en blanco',
   rule: (min, max, isBlankAllowed) => {

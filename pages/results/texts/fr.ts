@@ -143,6 +143,9 @@ export const TEXTS: Texts = {
     abandoned: 'abandonné',
   },
 
+  translations: 'Traductions',
+  translationsMissing:
+    'Le vote a des traductions, mais leur fichier manque ici. Il peut être ajouté plus tard.',
   questions: 'Questions',
   blank: 'Vote blanc',
   rule: (min, max, isBlankAllowed) => {

@@ -133,6 +133,9 @@ export const TEXTS: Texts = {
     abandoned: '中止',
   },
 
+  translations: '翻訳',
+  translationsMissing:
+    'この投票には翻訳がありますが、このサイトにファイルがありません。後から追加されることがあります。',
   questions: '質問',
   blank: '白票',
   rule: (min, max, isBlankAllowed) => {

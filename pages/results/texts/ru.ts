@@ -143,6 +143,8 @@ export const TEXTS: Texts = {
     abandoned: 'отменено',
   },
 
+  translations: 'Переводы',
+  translationsMissing: 'У голосования есть переводы, но здесь нет их файла. Его могут добавить позже.',
   questions: 'Вопросы',
   blank: 'Пустой бюллетень',
   rule: (min, max, isBlankAllowed) => {

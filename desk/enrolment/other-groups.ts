@@ -60,7 +60,7 @@ export async function overlapOf(
         // One count has each person in one group, so an entry that is still there can only be a namesake's.
         const unchanged = new Set((await countedOn(draft.uuid)).map(entryText))
         for (const one of await readRegister(draft.uuid, path))
-          if (!unchanged.has(entryText(one))) elsewhere.add(personText(one))
+          if (!unchanged.has(entryText(one))) for (const mark of marksOf(one)) elsewhere.add(mark)
       } else {
         const hashes = new Map([[draft.uuid, toHex(hash)]])
         isUnknown ||= (await matchingRolls(folder, counted, hashes)).length === 0
@@ -68,7 +68,8 @@ export async function overlapOf(
     }
   }
   const own = elsewhere.size === 0 ? [] : await countedOn(roll.election)
-  return { twice: own.filter((one) => elsewhere.has(personText(one))).map(({ name }) => name), isUnknown }
+  const twice = own.filter((one) => marksOf(one).some((mark) => elsewhere.has(mark)))
+  return { twice: twice.map(({ name }) => name), isUnknown }
 }
 
 /** Returns the overlap of all open rolls, by what the desk has last read from the network. */
@@ -80,6 +81,13 @@ export async function overlapOfAll(election: ElectionVisit, counted: Counted): P
     twice: [...new Set(all.flatMap(({ twice }) => twice))],
     isUnknown: all.some((one) => one.isUnknown),
   }
+}
+
+/** What can stay the same of a person when a list is corrected: all cells, name and address, or name and number. */
+function marksOf(person: Registered): readonly string[] {
+  const { name, id, email } = person
+  const pairs = [id, email].flatMap((cell) => (cell ? JSON.stringify([name, cell]) : []))
+  return [personText(person), ...pairs]
 }
 
 function personText({ name, id = '', email = '' }: Registered): string {

@@ -106,7 +106,9 @@ export async function signOnce(
   if (record.roll !== undefined || record.phase === 'abandoned') return
   const isThere = record.rolls.some((one) => toHex(one.hash) === toHex(hash) && one.received === one.chunks)
   const key = keyPath(folder, 'registrar')
-  const options = { ...town!.options, key, timeout: FINALITY_TIMEOUT_S, withoutAbandoned: true }
+  // signAll has left out the reserves that are not needed.
+  const choices = { withoutAbandoned: true, earlyReserve: 'sign' } as const
+  const options = { ...town!.options, key, timeout: FINALITY_TIMEOUT_S, ...choices }
   try {
     await (isThere ? signRollFile : publishRollFile)(uuid, file, options, person)
   } finally {

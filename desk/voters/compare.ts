@@ -155,7 +155,7 @@ async function take(visit: Visit, sent: Form): Promise<Answer> {
         ...list,
         key: keyPath(desk, 'registrar'),
         timeout: FINALITY_TIMEOUT_S,
-        refusesSpareReserve: true,
+        earlyReserve: 'refuse' as const,
       }
       try {
         if (comparing === 'sign') await signRollFile(uuid, path, options, person)

@@ -9,7 +9,7 @@ import { exists } from '../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
 import { writeTable } from '../../office/spreadsheet.ts'
 import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../office/voters/compare.ts'
-import { readRegister } from '../../office/voters/register.ts'
+import { type Registered, readRegister } from '../../office/voters/register.ts'
 import type { Voter } from '../../office/voters/voter-list.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
@@ -63,8 +63,9 @@ export async function keptRegister({ folder, situation }: ElectionVisit): Promis
 }
 
 /**
- * Lets a list that the clerk brings after the acceptance count in place of the compared one, if it has all
- * people of the kept register with their numbers. The maker of the codes may have sent it as the right version.
+ * Lets a list that the clerk brings after the acceptance count in place of the compared one, if it has just the
+ * people of the kept register, with their numbers and e-mail addresses.
+ * The maker of the codes may have sent it as the right version.
  */
 export async function adoptIfFitting(
   election: ElectionVisit,
@@ -76,6 +77,14 @@ export async function adoptIfFitting(
   if (register === undefined || accepted === undefined) return
   const find = finderOf(voters)
   const people = await readRegister(election.uuid, register)
-  if (people.every((person) => find(person) !== undefined))
+  const isOnList = (person: Registered): boolean => {
+    const voter = find(person)
+    return voter !== undefined && marksOf(voter) === marksOf(person)
+  }
+  if (voters.length === people.length && people.every(isOnList))
     await noteComparedList(election.folder, accepted.hash, list, true)
+}
+
+function marksOf({ id = '', email = '' }: Pick<Voter, 'id' | 'email'>): string {
+  return JSON.stringify([id, email.toLowerCase()])
 }

@@ -127,7 +127,13 @@ function heldAmong(
       const next = phaseOf(first) === 'abandoned' ? reserve : first
       if (next !== undefined && phaseOf(next) === 'tallied') return [next]
       if (next !== undefined && phaseOf(next) !== 'abandoned') {
-        const { draft, phase } = next.read.record
+        const { draft, phase, roll } = next.read.record
+        if (next.isReserve && roll === undefined)
+          throw new OfficeError(
+            'not-tallied',
+            `the roll of election ${uuid} is not known yet: the reserve ${draft.uuid} has no roll. Sign its ` +
+              `roll if it has voters; otherwise repeat the command after ${localTime(draft.opensAt)}`,
+          )
         throw new OfficeError(
           'not-tallied',
           `the roll of election ${uuid} is not known yet: exchange ${draft.uuid} is in phase ${phase}, and takes ballots until ${localTime(draft.closesAt)}. Repeat the command when its trustees have decrypted it`,

@@ -71,8 +71,8 @@ export interface SignedRoll {
 
 /** Options of {@link publishRollFile} and {@link signRollFile}. */
 export interface SigningOptions extends OfficeOptions, ListOptions {
-  /** Refuses the roll of a reserve that is not needed, for callers that cannot ask. */
-  readonly refusesSpareReserve?: boolean
+  /** What to do with the roll of a reserve whose first exchange is not abandoned. By default it asks. */
+  readonly earlyReserve?: 'refuse' | 'sign'
   /** Signs a roll even if it does not follow from the exchanges of the election. */
   readonly despiteExchange?: boolean
   /** Goes on without the voters of exchanges that were abandoned, together with their reserve. */
@@ -204,7 +204,8 @@ async function requireRight(
   await confirmTerms(record, desk)
   await warnOfDescriptions(client, uuid, desk)
   await showBeforeSigning(orFail(await client.custody(uuid)), desk)
-  await confirmReserve(client, record, options.refusesSpareReserve === true, desk)
+  if (options.earlyReserve !== 'sign')
+    await confirmReserve(client, record, options.earlyReserve === 'refuse', desk)
   if (options.despiteExchange === true) {
     requireOwnTickets(record, roll)
     desk.warn('this roll is not compared with the exchanges of the election, as you asked')

@@ -129,8 +129,14 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
         )
         assert.match((await later.open(`voters?election=${election}`)).text, /Ben/)
 
-        await bringList(later, election, OLD.replace('b@old.org', 'b@right.org'))
-        assert.match((await later.open(`voters?election=${election}`)).text, /b@right\.org/)
+        await bringList(later, election, OLD.replace('b@old.org', 'b@other.org'))
+        assert.match((await later.open(`voters?election=${election}`)).text, /b@old\.org/)
+        await bringList(
+          later,
+          election,
+          `${HEADING}${OLD.split('\n').slice(1).reverse().join('\n').trim()}\n`,
+        )
+        assert.match((await later.open(`voters?election=${election}`)).text, /Cy.*Ben.*Ada/s)
       },
       { protocolVersion: 4, registrars: 3, registrar: 'registrar 3' },
     ))

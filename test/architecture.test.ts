@@ -23,6 +23,7 @@ const TOOLS: ReadonlySet<string> = new Set([
     '@types/mocha',
     '@types/node',
     '@types/oidc-provider',
+    '@types/ws',
     'assemblyscript',
     'axe-core',
     'c8',

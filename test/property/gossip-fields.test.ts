@@ -29,7 +29,10 @@ const wrapped = (tag: number, bytes: readonly number[]): number[] => [tag, bytes
 
 function countIn(value: unknown): number {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return 0
-  const parts = Object.values(value).flat()
+  // The decoder gives a missing topic the empty name.
+  const parts = Object.values(value)
+    .flat()
+    .filter((part) => part !== '')
   return parts.reduce((sum: number, part) => sum + 1 + countIn(part), 0)
 }
 

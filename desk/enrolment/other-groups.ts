@@ -6,6 +6,7 @@ import { equalBytes, toHex } from '../../base/index.ts'
 import { exchangeIn } from '../../election/any/index.ts'
 import type { ElectionRecord } from '../../ledger/index.ts'
 import { exists } from '../../node/home/home.ts'
+import { nameKey } from '../../office/voters/names.ts'
 import { type Registered, readRegister } from '../../office/voters/register.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { keptPath } from '../voters/kept-register.ts'
@@ -60,7 +61,7 @@ export async function overlapOf(
         // One count has each person in one group, so an entry that is still there can only be a namesake's.
         const unchanged = new Set((await countedOn(draft.uuid)).map(entryText))
         for (const one of await readRegister(draft.uuid, path))
-          if (!unchanged.has(entryText(one))) for (const mark of marksOf(one)) elsewhere.add(mark)
+          if (!unchanged.has(entryText(one))) elsewhere.add(nameKey(one.name))
       } else {
         const hashes = new Map([[draft.uuid, toHex(hash)]])
         isUnknown ||= (await matchingRolls(folder, counted, hashes)).length === 0
@@ -68,7 +69,8 @@ export async function overlapOf(
     }
   }
   const own = elsewhere.size === 0 ? [] : await countedOn(roll.election)
-  const twice = own.filter((one) => marksOf(one).some((mark) => elsewhere.has(mark)))
+  // Only the name is compared, because a corrected list can have other numbers and addresses.
+  const twice = own.filter(({ name }) => elsewhere.has(nameKey(name)))
   return { twice: twice.map(({ name }) => name), isUnknown }
 }
 
@@ -81,13 +83,6 @@ export async function overlapOfAll(election: ElectionVisit, counted: Counted): P
     twice: [...new Set(all.flatMap(({ twice }) => twice))],
     isUnknown: all.some((one) => one.isUnknown),
   }
-}
-
-/** What can stay the same of a person when a list is corrected: all cells, name and address, or name and number. */
-function marksOf(person: Registered): readonly string[] {
-  const { name, id, email } = person
-  const pairs = [id, email].flatMap((cell) => (cell ? JSON.stringify([name, cell]) : []))
-  return [personText(person), ...pairs]
 }
 
 function personText({ name, id = '', email = '' }: Registered): string {

@@ -31,5 +31,5 @@ export function translationOf(
 
 /** Maximum length of a translation. A longer one could push the original out of sight. */
 function maxLengthFor(original: string): number {
-  return 80 + 8 * original.replace(/[\s\p{C}]/gu, '').length
+  return 80 + 8 * original.replace(/[\s\p{C}\p{Default_Ignorable_Code_Point}\u2800]/gu, '').length
 }

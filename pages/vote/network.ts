@@ -39,6 +39,8 @@ export async function openVoter(options: OpenOptions): Promise<NetworkClient> {
     },
     election: async (uuid) => {
       const election = await voter.election(uuid)
+      // Pages never show the texts of an exchange, and its translations must not replace those of its election.
+      if (election.exchangeFor !== undefined) return election
       return { ...election, description: await learnTranslations(election.description) }
     },
   }

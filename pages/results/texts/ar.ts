@@ -135,7 +135,7 @@ export const TEXTS: Texts = {
   },
 
   translations: 'الترجمات',
-  translationsMissing: 'للتصويت ترجمات، لكن ملفها غير موجود هنا. قد يُضاف لاحقًا.',
+  translationsMissing: 'للتصويت ترجمات، لكن ملفها غير موجود هنا. على المسجّلين ألا يوقّعوا بعد.',
   questions: 'الأسئلة',
   blank: 'ورقة بيضاء',
   rule: (min, max, isBlankAllowed) => {

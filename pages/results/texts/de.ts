@@ -148,7 +148,7 @@ export const TEXTS: Texts = {
 
   translations: 'Übersetzungen',
   translationsMissing:
-    'Die Abstimmung hat Übersetzungen, aber ihre Datei fehlt hier. Sie kann später hinzukommen.',
+    'Die Abstimmung hat Übersetzungen, aber ihre Datei fehlt hier. Registerstellen sollten warten.',
   questions: 'Fragen',
   blank: 'Enthaltung',
   rule: (min, max, isBlankAllowed) => {

@@ -110,7 +110,7 @@ export const TEXTS = {
 
   translations: 'Translations',
   translationsMissing:
-    'The election has translations, but this site lacks their file. They can be added later.',
+    'The election has translations, but this site lacks their file. Registrars should not sign yet.',
   questions: 'Questions',
   blank: 'Blank vote',
   rule: (min: number, max: number, isBlankAllowed: boolean): string => {

@@ -143,7 +143,7 @@ export const TEXTS: Texts = {
 
   translations: 'Traducciones',
   translationsMissing:
-    'La votación tiene traducciones, pero aquí falta su archivo. Puede añadirse más tarde.',
+    'La votación tiene traducciones, pero aquí falta su archivo. Aún no debe firmarse la lista.',
   questions: 'Preguntas',
   blank: 'Voto en blanco',
   rule: (min, max, isBlankAllowed) => {

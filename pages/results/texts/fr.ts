@@ -145,7 +145,7 @@ export const TEXTS: Texts = {
 
   translations: 'Traductions',
   translationsMissing:
-    'Le vote a des traductions, mais leur fichier manque ici. Il peut être ajouté plus tard.',
+    'Le vote a des traductions, mais leur fichier manque ici. Ne signez pas encore la liste.',
   questions: 'Questions',
   blank: 'Vote blanc',
   rule: (min, max, isBlankAllowed) => {

@@ -135,7 +135,7 @@ export const TEXTS: Texts = {
 
   translations: '翻訳',
   translationsMissing:
-    'この投票には翻訳がありますが、このサイトにファイルがありません。後から追加されることがあります。',
+    'この投票には翻訳がありますが、このサイトにファイルがありません。名簿担当はまだ署名しないでください。',
   questions: '質問',
   blank: '白票',
   rule: (min, max, isBlankAllowed) => {

@@ -144,7 +144,7 @@ export const TEXTS: Texts = {
   },
 
   translations: 'Переводы',
-  translationsMissing: 'У голосования есть переводы, но здесь нет их файла. Его могут добавить позже.',
+  translationsMissing: 'У голосования есть переводы, но здесь нет их файла. Регистраторам рано подписывать.',
   questions: 'Вопросы',
   blank: 'Пустой бюллетень',
   rule: (min, max, isBlankAllowed) => {

@@ -47,7 +47,8 @@ export class Membership {
     this.#dial = createDial(options.node)
     const { libp2p } = options.node
     libp2p.addEventListener('connection:open', ({ detail }) => {
-      this.#usedAt.set(detail.remotePeer.toString(), monotonic())
+      // libp2p reports no end of a connection that has ended with its handshake.
+      if (detail.status === 'open') this.#usedAt.set(detail.remotePeer.toString(), monotonic())
       // libp2p lists the connection only after it has sent this event to all listeners.
       queueMicrotask(() => this.#makeRoom())
       this.#identify(detail).catch(() => undefined)

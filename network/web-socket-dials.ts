@@ -3,12 +3,13 @@
  * own client, which inflates and keeps messages of any size, cannot be cut, and throws on a wrong header.
  */
 import { once } from 'node:events'
+import type { ClientRequest } from 'node:http'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { multiaddrToUri } from '@multiformats/multiaddr-to-uri'
 import { WebSocket } from 'ws'
 import { assert } from '../base/index.ts'
 import { CLOSE_TIMEOUT_MS, MAX_WEBSOCKET_FRAME_BYTES } from './limits.ts'
-import { MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from './wire-limits.ts'
+import { MAX_UPGRADE_BYTES, MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from './wire-limits.ts'
 
 const OPTIONS = {
   perMessageDeflate: false,
@@ -16,6 +17,19 @@ const OPTIONS = {
   maxFragments: MAX_WEBSOCKET_FRAGMENTS,
   maxBufferedChunks: MAX_WEBSOCKET_READS,
   closeTimeout: CLOSE_TIMEOUT_MS,
+  finishRequest: sendWithLimit,
+}
+
+/** Sends the request, and ends it if the answer never does. Node.js would parse interim answers without end. */
+function sendWithLimit(request: ClientRequest): void {
+  request.once('socket', (socket) => {
+    const count = (): void => {
+      if (socket.bytesRead > MAX_UPGRADE_BYTES) request.destroy(new Error('the answer is too long'))
+    }
+    request.once('upgrade', () => socket.off('data', count))
+    socket.on('data', count)
+  })
+  request.end()
 }
 
 interface Dialling {

@@ -21,32 +21,42 @@ function headersFor(request: string): string {
   return `HTTP/1.1 101 x\r\nupgrade: websocket\r\nconnection: upgrade\r\nsec-websocket-accept: ${accept}\r\n`
 }
 
+/** Dials a server that answers so. Returns the error, once the server has lost its only socket. */
+async function refusalOf(answerTo: (request: string) => Buffer): Promise<NetworkError> {
+  const closings: Promise<unknown>[] = []
+  const server = createServer((socket) => {
+    closings.push(new Promise((resolve) => socket.on('error', () => {}).on('close', resolve)))
+    socket.once('data', (request) => socket.write(answerTo(`${request}`)))
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const { port } = server.address() as AddressInfo
+  const host = await createLibp2pTransport({
+    networkId: new Uint8Array(32),
+    listen: [],
+    bootstrap: [],
+    gossip: false,
+  })
+  await host.start()
+  try {
+    const address = `/ip4/127.0.0.1/tcp/${port}/ws/p2p/${peerNameOf(new Uint8Array(32))}`
+    const error = await host.dial(address).catch((cause: unknown) => cause)
+    assert.ok(error instanceof NetworkError)
+    assert.equal((await Promise.all(closings)).length, 1)
+    return error
+  } finally {
+    await host.stop()
+    server.close()
+  }
+}
+
 describe('a validator whose WebSocket address a node dials', () => {
   for (const [what, answer] of Object.entries(ANSWERS))
     it(`T32 loses the socket if it answers with ${what}`, async () => {
-      const closings: Promise<unknown>[] = []
-      const server = createServer((socket) => {
-        closings.push(new Promise((resolve) => socket.on('error', () => {}).on('close', resolve)))
-        socket.once('data', (request) =>
-          socket.write(Buffer.concat([Buffer.from(headersFor(`${request}`)), answer])),
-        )
-      })
-      await once(server.listen(0, '127.0.0.1'), 'listening')
-      const { port } = server.address() as AddressInfo
-      const host = await createLibp2pTransport({
-        networkId: new Uint8Array(32),
-        listen: [],
-        bootstrap: [],
-        gossip: false,
-      })
-      await host.start()
-      try {
-        const address = `/ip4/127.0.0.1/tcp/${port}/ws/p2p/${peerNameOf(new Uint8Array(32))}`
-        await assert.rejects(host.dial(address), NetworkError)
-        assert.equal((await Promise.all(closings)).length, 1)
-      } finally {
-        await host.stop()
-        server.close()
-      }
+      await refusalOf((request) => Buffer.concat([Buffer.from(headersFor(request)), answer]))
     })
+
+  it('T32 loses the socket if its interim answers do not end', async () => {
+    const { cause } = await refusalOf(() => Buffer.from('HTTP/1.1 100\r\n\r\n'.repeat(10_000)))
+    assert.match(`${cause}`, /the answer is too long/)
+  })
 })

@@ -9,6 +9,7 @@ import { mayLogIn } from '../tasks/enrolment.ts'
 import { type DeskFiles, type Task, type TaskId, tasksOf } from '../tasks/index.ts'
 import { dateText, timeText } from '../times.ts'
 import { filesHtml } from '../voters/files.ts'
+import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { newId } from './new.ts'
 import { pollScreen } from './poll.ts'
 import { type ElectionVisit, takenId, visitElection } from './situation.ts'
@@ -89,11 +90,6 @@ ${next === undefined ? html`<p>${t.nothing}</p>` : html`<p><a class="button" hre
 ${mayLogIn(situation) ? html`<p>${texts.enrolment.ifLogIn} ${evidence}</p>` : undefined}
 ${parts}`,
   }
-}
-
-/** Warns that an earlier list of voters counts; nothing if the newest one does. */
-function outdatedListHtml({ elections }: Visit['texts'], { journal }: ElectionVisit): Html | undefined {
-  return journal.isListOutdated ? html`<p class="panel">${elections.outdatedList}</p>` : undefined
 }
 
 function row(visit: Visit, election: ElectionVisit, task: Task): Html {

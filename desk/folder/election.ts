@@ -52,8 +52,8 @@ export interface Journal {
   readonly codeSets?: Readonly<Record<string, StoredList>> | undefined
   /** The list with which this desk has compared each roll of another registrar, by the roll's hash. */
   readonly comparedLists?: Readonly<Record<string, StoredList>> | undefined
-  /** Whether the accepted roll is that of an earlier list than the clerk's newest one. */
-  readonly isListOutdated?: boolean | undefined
+  /** The clerk's newest list, if the accepted roll is that of an earlier one. */
+  readonly newerVoters?: StoredList | undefined
   readonly letters?: LetterSettings | undefined
   /** The batches of letters that the clerk has printed, from 1. */
   readonly printed: readonly number[]
@@ -78,7 +78,7 @@ const JOURNAL = z.looseObject({
   voters: STORED_LIST.optional(),
   codeSets: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
   comparedLists: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
-  isListOutdated: z.boolean().optional(),
+  newerVoters: STORED_LIST.optional(),
   offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
   letters: z.object({ language: z.string(), page: z.string(), contact: z.string() }).optional(),
   printed: z.array(z.int()).default([]),

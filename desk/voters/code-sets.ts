@@ -63,7 +63,7 @@ export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promi
     if (newest !== undefined && versionOf(newest) !== versionOf(lists[accepted])) {
       const aside = directoryOf(folder, accepted)
       await useAddresses(folder, (await exists(aside)) ? aside : folder.credentials, newest)
-      await folder.journal.change((before) => ({ ...before, isListOutdated: true }))
+      await folder.journal.change((before) => ({ ...before, newerVoters: newest }))
     }
     await switchTo(folder, accepted)
     const { codeSets = {} } = await folder.journal.read()

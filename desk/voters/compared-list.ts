@@ -29,6 +29,6 @@ export async function settleComparedList({ journal }: ElectionFolder, acceptedHa
     ...before,
     voters: compared,
     offered: undefined,
-    isListOutdated: true,
+    newerVoters: voters,
   }))
 }

@@ -26,6 +26,7 @@ import { optionsForm, optionsFrom } from './choices.ts'
 import { useList } from './code-sets.ts'
 import { adoptIfFitting } from './kept-register.ts'
 import { differencesOf, type ListView, storeList, viewList } from './list.ts'
+import { outdatedPeopleHtml } from './outdated-list.ts'
 import { replaceRoll } from './replace.ts'
 
 export const votersPage: Page = {
@@ -67,6 +68,7 @@ ${form('voters', html`${hidden('election', uuid)}${button(t.other, 'discard', 'p
     back,
     mistakes,
     body: html`${report}<p class="lead">${t.taken(voters.voters)}</p>
+${list.ok ? await outdatedPeopleHtml(texts, election, list.value.voters) : undefined}
 ${list.ok ? firstRows(visit, list.value) : undefined}
 ${
   areMade

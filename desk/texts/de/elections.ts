@@ -7,9 +7,15 @@ export const ELECTIONS: Texts['elections'] = {
   none: 'Es gibt noch keine Abstimmung.',
   outdatedList:
     'Ein früheres Wählerverzeichnis wurde angenommen, nicht Ihr neuestes. ' +
-    'Wer nur im neuesten steht, hat keinen Code. ' +
-    'Prüfen Sie die Adressen von Personen mit geändertem oder gleichem Namen. ' +
-    'Die Wahllokale und alle, die mit unterschreiben, brauchen das frühere Verzeichnis.',
+    'Versenden Sie keine Codes, bevor Sie gesehen haben, wen das betrifft.',
+  outdatedLink: 'Betroffene und nächste Schritte ansehen',
+  withoutCode: 'Haben keinen Code',
+  stillWithCode: 'Gestrichen, haben aber noch einen Code',
+  outdatedHelp:
+    'Das angenommene Verzeichnis bleibt. Zur Berichtigung braucht es eine neue Abstimmung. ' +
+    'Sonst: Senden Sie Gestrichenen keinen Code, und lassen Sie die anderen auf Papier wählen. ' +
+    'Bei geändertem oder gleichem Namen gilt die alte Adresse; prüfen Sie diese Briefe. ' +
+    'Geben Sie Wahllokalen und anderen Registerstellen das frühere Verzeichnis.',
   id: 'Kennung der Abstimmung',
   compareTerms:
     'Vergleichen Sie alles mit der Bekanntmachung, auch Verwaltung und Kennung. ' +

@@ -58,9 +58,15 @@ export const ELECTIONS = {
   new: 'New election',
   none: 'There is no election yet.',
   outdatedList: ('An earlier list of voters was accepted, not your newest one. ' +
-    'People who are only on the newest list have no code. ' +
-    'Check the addresses of people whose name has changed, or who share a name. ' +
-    'Polling stations and the other registrars need the earlier list.') as string,
+    'Send no codes before you have seen whom that concerns.') as string,
+  outdatedLink: 'See the people, and what to do',
+  withoutCode: 'Have no code',
+  stillWithCode: 'Removed, but still have a code',
+  outdatedHelp:
+    ('The accepted list cannot change. To put it right, ask the administrator for a new election. ' +
+      'Otherwise send no code to removed people, and let the others vote on paper. ' +
+      'People with a changed or shared name keep their old address, so check their letters. ' +
+      'Give polling stations and the other registrars the earlier list.') as string,
   id: 'Id of the election',
   compareTerms: ('Compare all of this with the announcement, also the administrator and the id. ' +
     'Another administrator can publish a copy with the same name.') as string,

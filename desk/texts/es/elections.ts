@@ -7,9 +7,15 @@ export const ELECTIONS: Texts['elections'] = {
   none: 'Todavía no hay ninguna votación.',
   outdatedList:
     'Se ha aceptado una lista de votantes anterior, no la más reciente. ' +
-    'Quienes solo figuran en la más reciente no tienen código. ' +
-    'Compruebe las direcciones de las personas cuyo nombre ha cambiado o se repite. ' +
-    'Las mesas electorales y los demás firmantes necesitan la lista anterior.',
+    'No envíe códigos antes de ver a quién afecta.',
+  outdatedLink: 'Ver las personas y qué hacer',
+  withoutCode: 'No tienen código',
+  stillWithCode: 'Eliminadas, pero aún con código',
+  outdatedHelp:
+    'La lista aceptada no cambia. Para corregirla, pida una nueva votación a la administración. ' +
+    'Si no, no envíe código a las personas eliminadas y deje votar en papel a las demás. ' +
+    'Si el nombre cambió o se repite, vale la dirección antigua: revise esas cartas. ' +
+    'Dé la lista anterior a las mesas y a los demás responsables de la lista.',
   id: 'Identificador de la votación',
   compareTerms:
     'Compare todo con la convocatoria, también el administrador y el identificador. ' +

@@ -7,9 +7,15 @@ export const ELECTIONS: Texts['elections'] = {
   none: 'Il n’y a pas encore de vote.',
   outdatedList:
     'Une liste électorale antérieure a été acceptée, et non la plus récente. ' +
-    'Les personnes qui ne figurent que sur la plus récente n’ont pas de code. ' +
-    'Vérifiez les adresses des homonymes et des personnes dont le nom a changé. ' +
-    'Les bureaux de vote et les autres signataires ont besoin de la liste antérieure.',
+    'N’envoyez aucun code avant d’avoir vu qui est concerné.',
+  outdatedLink: 'Voir les personnes et la marche à suivre',
+  withoutCode: 'N’ont pas de code',
+  stillWithCode: 'Radiées, mais ont encore un code',
+  outdatedHelp:
+    'La liste acceptée ne change plus. Pour la corriger, demandez un nouveau vote. ' +
+    'Sinon, n’envoyez aucun code aux personnes radiées et faites voter les autres sur papier. ' +
+    'Les homonymes et les noms modifiés gardent l’ancienne adresse. Vérifiez ces lettres. ' +
+    'Donnez la liste antérieure aux bureaux de vote et aux autres responsables.',
   id: 'Identifiant du scrutin',
   compareTerms:
     'Comparez tout avec l’annonce, y compris l’administrateur et l’identifiant. ' +

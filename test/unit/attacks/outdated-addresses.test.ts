@@ -81,6 +81,11 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
         assert.equal(mails.join(' '), 'a@new.org b@old.org c@new.org 1@a.org 2@a.org d@d.org 1@b.org 2@b.org')
         const tasks = await browser.open(`election?election=${election}`)
         assert.match(tasks.text, /An earlier list of voters was accepted/)
+        const people = (await browser.open(`voters?election=${election}`)).text
+        assert.match(
+          people,
+          /Have no code<\/dt><dd>2: Dina and Zed<.*still have a code<\/dt><dd>2: Ben and Di</s,
+        )
         assert.match((await PLACES.register.find(join(directory, '..'))).join(), /register-for-mails/)
       },
       { protocolVersion: 4, registrars: 3 },

@@ -17,6 +17,7 @@ export function termsSection(
 ): Html {
   const { name, description, questions, opensAt, closesAt } = draft
   const t = texts.draft
+  const place = foreign(`(results.html#${draft.uuid})`)
   const hasTranslations = readDescription(description).file !== undefined
   return html`<h2>${t.title}</h2><div class="sheet"><h2>${foreign(name)}</h2>
 ${description === '' ? undefined : html`<p class="lines">${foreign(description)}</p>`}
@@ -28,6 +29,6 @@ ${facts([
   [t.closes, html`${zonedText(texts, closesAt, timeZone)}<br>${lengthText(texts, closesAt - opensAt)}`],
 ])}
 <p>${texts.elections.compareTerms}</p>
-${hasTranslations ? html`<p class="panel">${texts.elections.readTranslations}</p>` : undefined}
+${hasTranslations ? html`<p class="panel">${texts.elections.readTranslations} ${place}</p>` : undefined}
 ${isShortElection(draft) ? html`<p class="panel">${t.warnings.short}</p>` : undefined}`
 }

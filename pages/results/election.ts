@@ -68,7 +68,7 @@ export function electionScreen(words: Words, view: ElectionView): Screen {
         turnoutTable(words, figures, exchange === undefined && read.record.board !== undefined),
       ),
       figures.result === undefined && questionsSection(words, draft.questions),
-      exchange === undefined && translationsSection(words, draft.description),
+      exchange === undefined && translationsSection(words, read.record),
       section(
         texts.dates,
         times(

@@ -84,7 +84,7 @@ describe('a registrar that has the roll of an outdated list accepted', () => {
         const people = (await browser.open(`voters?election=${election}`)).text
         assert.match(
           people,
-          /Have no code<\/dt><dd>2: Dina and Zed<.*still have a code<\/dt><dd>2: Ben and Di</s,
+          /Have no code<\/dt><dd>2: Dina, Zed<.*still have a code<\/dt><dd>2: Ben, Di</s,
         )
         assert.match((await PLACES.register.find(join(directory, '..'))).join(), /register-for-mails/)
       },

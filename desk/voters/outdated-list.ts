@@ -1,4 +1,4 @@
-/** Tells a clerk that the roll of an earlier list of voters was accepted, whom that concerns, and what to do. */
+/** Tells a clerk that an earlier list of voters was accepted, which people that affects, and what to do. */
 import { type Html, html } from '../../office/report/html.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import type { Voter } from '../../office/voters/voter-list.ts'

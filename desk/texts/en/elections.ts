@@ -58,7 +58,7 @@ export const ELECTIONS = {
   new: 'New election',
   none: 'There is no election yet.',
   outdatedList: ('An earlier list of voters was accepted, not your newest one. ' +
-    'Send no codes before you have seen whom that concerns.') as string,
+    'Check which people this affects before you send codes.') as string,
   outdatedLink: 'See the people, and what to do',
   withoutCode: 'Have no code',
   stillWithCode: 'Removed, but still have a code',

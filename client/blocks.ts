@@ -2,8 +2,8 @@
  * Reads finalised blocks, for clients that follow the chain without keeping its state. How long the chain is, is one peer's word. The content of a
  * block is certified by a quorum: the certificate signs the header, and the header has the root of the transactions.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse } from '../base/index.ts'
-import { decodeBlock, encodeHeader, transactionsRoot } from '../ledger/index.ts'
+import { equalBytes, ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
+import { decodeBlock, encodeHeader, transactionsRoot } from '../core/ledger/index.ts'
 import {
   type BlocksRequest,
   decodeCertifiedBlock,

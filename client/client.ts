@@ -1,5 +1,5 @@
-/** The client for `node/` and `cli/`: all questions as methods, which return errors as values. */
-import { ok, type Result, refuse } from '../base/index.ts'
+/** The client for `node/` and `apps/cli/`: all questions as methods, which return errors as values. */
+import { ok, type Result, refuse } from '../core/base/index.ts'
 import type * as api from './api.ts'
 import { type ClientError, PsephosError } from './error.ts'
 import type { LightClient } from './light/client.ts'

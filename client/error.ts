@@ -1,5 +1,5 @@
 /** The client's only error class, and the values that become it. */
-import type { Refusal, Result } from '../base/index.ts'
+import type { Refusal, Result } from '../core/base/index.ts'
 
 /** Machine-readable cause of a {@link PsephosError}; `message` has the explanation for people. */
 export type PsephosErrorCode =
@@ -76,7 +76,7 @@ export class PsephosError extends Error {
   }
 }
 
-/** The codes for `node/` and `cli/`. They also read records, which `psephos/client` does not offer. */
+/** The codes for `node/` and `apps/cli/`. They also read records, which `psephos/client` does not offer. */
 export type ClientErrorCode =
   | PsephosErrorCode
   /** The peers leave out acts that must exist according to the certified record of the election. */

@@ -1,5 +1,5 @@
 /** The options of a client, and what it needs from its caller. */
-import type { Random } from '../crypto/index.ts'
+import type { Random } from '../core/crypto/index.ts'
 import type { Transport } from '../network/index.ts'
 import type { LightStore } from './light/store.ts'
 import type { Overlap } from './light/verify.ts'

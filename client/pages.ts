@@ -1,5 +1,5 @@
 /** What web pages import as `psephos/client`; Node.js programs get `programs.ts`, which exports the same names. A page reaches peers over HTTP and WebSockets. */
-import { loadArithmetic, loadSecrets } from '../crypto/index.ts'
+import { loadArithmetic, loadSecrets } from '../core/crypto/index.ts'
 import { createPageTransport } from '../network/browser.ts'
 import { isWebAddress } from '../network/index.ts'
 import { openIndexedDatabase } from '../storage/browser.ts'

@@ -4,8 +4,8 @@
  *
  * All reads throw a `PsephosError` if they fail.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse } from '../base/index.ts'
-import { isUuid } from '../election/index.ts'
+import { equalBytes, ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
+import { isUuid } from '../core/election/index.ts'
 import {
   type BallotProof,
   type BallotQuestion,
@@ -20,7 +20,7 @@ import {
   transactionId,
   verifyBallot,
   verifyElection,
-} from '../ledger/index.ts'
+} from '../core/ledger/index.ts'
 import {
   decodeCertifiedAnswer,
   encodeBallotRequest,

@@ -1,5 +1,5 @@
 /** A question, and the request that puts it to one peer. */
-import type { Refusal, Result } from '../base/index.ts'
+import type { Refusal, Result } from '../core/base/index.ts'
 import type { PeerName, Protocol, Transport } from '../network/index.ts'
 import { ANSWER_PATIENCE_MS, SLOWEST_BYTES_PER_MS } from './limits.ts'
 

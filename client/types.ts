@@ -1,5 +1,5 @@
 /** The types that the parts of a client share: its trust, its errors and its certified answers. */
-import type { Counts, UnsignedAnyBallot } from '../election/index.ts'
+import type { Counts, UnsignedAnyBallot } from '../core/election/index.ts'
 import type {
   Amendment,
   Ceremony,
@@ -11,7 +11,7 @@ import type {
   Office,
   PaperTotals,
   Party,
-} from '../ledger/index.ts'
+} from '../core/ledger/index.ts'
 import type { PeerName, SubmitOutcome } from '../network/index.ts'
 import type * as api from './api.ts'
 

@@ -1,5 +1,5 @@
 /** The addresses at which a client asks the validators, if its user names no peers. */
-import type { GenesisValidator } from '../ledger/index.ts'
+import type { GenesisValidator } from '../core/ledger/index.ts'
 
 const peerIn = (address: string): string | undefined => address.split('/p2p/').at(-1)
 

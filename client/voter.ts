@@ -1,8 +1,8 @@
 /** The methods of `psephos/client`, on any platform. Its entries are `programs.ts` and `pages.ts`. */
 
 import { randomBytes } from '@noble/hashes/utils.js'
-import { equalBytes, fromHex, toHex } from '../base/index.ts'
-import { checkedExchangesAmong, exchangeIn } from '../election/any/index.ts'
+import { equalBytes, fromHex, toHex } from '../core/base/index.ts'
+import { checkedExchangesAmong, exchangeIn } from '../core/election/any/index.ts'
 import {
   type Counts,
   createCredential,
@@ -10,7 +10,7 @@ import {
   enrolmentTexts,
   isNumbers,
   isUuid,
-} from '../election/index.ts'
+} from '../core/election/index.ts'
 import {
   agreedTotals,
   type ElectionRecord,
@@ -19,7 +19,7 @@ import {
   parseGenesis,
   pollIdIn,
   resultOf,
-} from '../ledger/index.ts'
+} from '../core/ledger/index.ts'
 import type { Database } from '../storage/index.ts'
 import type { Election, Head, LightClient, OpenOptions, PaperCount, Voter, Votes } from './api.ts'
 import { type ConnectDependencies, connect } from './connect.ts'

@@ -3,8 +3,8 @@
  * Cheap checks come first. The core itself judges whether the justification is sufficient (quorums of distinct authors, the right
  * block) [R6] [R14]; nothing here depends on the state of a height.
  */
-import { ok, type Refusal, type Result, refuse } from '../base/index.ts'
-import { SIGNATURE_BYTES, verifySignature } from '../crypto/index.ts'
+import { ok, type Refusal, type Result, refuse } from '../core/base/index.ts'
+import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
 import { statementBytes, statementFlaw } from './statement.ts'
 import type { AuthenticMessage, Message, Signed, StatementKind, ValidatorSet } from './types.ts'
 

@@ -1,7 +1,7 @@
 /** A certificate is a quorum of commits for one block, which convinces any third party. Decoding one verifies nothing. */
-import { assert, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../base/index.ts'
-import * as ssz from '../base/ssz/index.ts'
-import { SIGNATURE_BYTES } from '../crypto/index.ts'
+import { assert, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../core/base/index.ts'
+import * as ssz from '../core/base/ssz/index.ts'
+import { SIGNATURE_BYTES } from '../core/crypto/index.ts'
 import { verifySigned } from './authenticate.ts'
 import { MAX_VALIDATORS } from './limits.ts'
 import { quorum } from './quorum.ts'

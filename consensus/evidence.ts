@@ -1,6 +1,6 @@
 /** Evidence of equivocation [R18] needs no history of the height, because an honest validator signs only one statement for each slot. */
-import { type Refusal, type Result, refuse } from '../base/index.ts'
-import * as ssz from '../base/ssz/index.ts'
+import { type Refusal, type Result, refuse } from '../core/base/index.ts'
+import * as ssz from '../core/base/ssz/index.ts'
 import { verifySigned } from './authenticate.ts'
 import { SIGNED, SIGNED_BYTES } from './message.ts'
 import { isSameStatement, statementFlaw } from './statement.ts'

@@ -3,8 +3,8 @@
  * kind of its statement. Lists that a kind does not use must be empty, so that each message has only one encoding.
  * Decoders verify no signatures; `authenticate` does.
  */
-import * as ssz from '../base/ssz/index.ts'
-import { SIGNATURE_BYTES } from '../crypto/index.ts'
+import * as ssz from '../core/base/ssz/index.ts'
+import { SIGNATURE_BYTES } from '../core/crypto/index.ts'
 import { MAX_VALIDATORS } from './limits.ts'
 import { STATEMENT, STATEMENT_BYTES } from './statement.ts'
 import type { Message, Signed, StatementKind } from './types.ts'

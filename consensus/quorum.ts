@@ -1,7 +1,7 @@
 /** The proposer of a round [R2], and the thresholds [R1], which governance uses too. */
-import { assert } from '../base/index.ts'
+import { assert } from '../core/base/index.ts'
 
-export { maxFaulty, quorum } from '../base/index.ts'
+export { maxFaulty, quorum } from '../core/base/index.ts'
 
 /** The index of a round's proposer: (height + round) modulo n. */
 export function proposerOf(height: number, round: number, n: number): number {

@@ -3,8 +3,8 @@
  * that nobody can replay an old answer. A validator that lost its record of its own votes asks the others this, to learn how far
  * it may have voted (`node/repair/recovery.ts`). The signed bytes have a domain tag of their own, so they are never a consensus statement.
  */
-import { assert, concatAll, utf8 } from '../base/index.ts'
-import { SIGNATURE_BYTES, verifySignature } from '../crypto/index.ts'
+import { assert, concatAll, utf8 } from '../core/base/index.ts'
+import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
 import type { ValidatorSet } from './types.ts'
 
 /** The domain tag of these signatures, padded with zero bytes to 32. */

@@ -1,5 +1,5 @@
 /** The state of one height: an immutable value that depends only on the inputs since `createState` [R21]. */
-import { assert, equalBytes } from '../base/index.ts'
+import { assert, equalBytes } from '../core/base/index.ts'
 import { MAX_HEIGHT, MAX_TIMEOUT_MS, MAX_VALIDATORS } from './limits.ts'
 import { isWithin } from './statement.ts'
 import type {

@@ -5,8 +5,8 @@
  * statements of other networks, purposes or kinds never have the same bytes. Fields that a kind does not use are zero, and decoding refuses
  * other values there, so that each statement has only one encoding.
  */
-import { assert, fromHex, toHex, utf8 } from '../base/index.ts'
-import * as ssz from '../base/ssz/index.ts'
+import { assert, fromHex, toHex, utf8 } from '../core/base/index.ts'
+import * as ssz from '../core/base/ssz/index.ts'
 import { MAX_HEIGHT, MAX_ROUND } from './limits.ts'
 import type { BlockId, Statement, StatementKind } from './types.ts'
 

@@ -1,5 +1,5 @@
 /** The core: takes one input and returns the new state and the effects. Pure, and never throws on an authentic message [R21]. */
-import { assert, unreachable } from '../base/index.ts'
+import { assert, unreachable } from '../core/base/index.ts'
 import { onProposal, onRoundChange, onTimeout, onVote } from './received.ts'
 import type { Rule } from './rule-numbers.ts'
 import { applyRules, mayPropose, proposeBlock } from './rules.ts'

@@ -1,5 +1,5 @@
 /** One turn of the core, which exists only while `step` handles one input. The turn itself is mutable, but its states are not. */
-import { type Refusal, refuse } from '../base/index.ts'
+import { type Refusal, refuse } from '../core/base/index.ts'
 import { hasSupport } from './justification.ts'
 import { MAX_BLOCKS_REMEMBERED, MAX_ROUNDS_AHEAD, MAX_ROUNDS_BEHIND } from './limits.ts'
 import type { Rule } from './rule-numbers.ts'

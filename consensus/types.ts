@@ -1,5 +1,5 @@
 /** The types of agreement on one opaque block id for each height. The core knows no ballot, clock, socket or disk. */
-import type { Refusal } from '../base/index.ts'
+import type { Refusal } from '../core/base/index.ts'
 
 /** 64 lower-case hexadecimal digits. The id does not depend on the round or its proposer, so a block that is proposed again keeps it. */
 export type BlockId = string

@@ -3,9 +3,9 @@
  * addresses, and only those that its content security policy allows (`connect-src`).
  */
 // Must be the first import, because libp2p uses functions that older browsers lack.
-import './older-engines.ts'
+import './patches/older-engines.ts'
 import { webSockets } from '@libp2p/websockets'
-import { createHost } from './libp2p-host.ts'
+import { createHost } from './hosts/libp2p-host.ts'
 import type { Transport } from './types.ts'
 
 /** Creates a host for a page, with a new peer id. It is not started yet. */

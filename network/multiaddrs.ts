@@ -6,4 +6,4 @@ export {
   type Socket,
   usableAddresses,
   withoutWebSockets,
-} from './addresses.ts'
+} from './peers/addresses.ts'

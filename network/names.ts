@@ -2,7 +2,7 @@
  * The names of all protocols and topics. They contain the first 8 bytes of the network id, so that peers of different networks do not understand each other (T15).
  * Signed data contain the whole id.
  */
-import { assert, toHex } from '../base/index.ts'
+import { assert, toHex } from '../core/base/index.ts'
 import { questionPath } from './http/question.ts'
 import type { Protocol, Topic } from './types.ts'
 

@@ -1,7 +1,7 @@
 /**
  * The limits of all protocols and topics. A request is one frame. The answer is a series of frames, of which the last says that it is complete.
  */
-import { assert } from '../base/index.ts'
+import { assert } from '../core/base/index.ts'
 import * as limits from './limits.ts'
 import * as blocks from './messages/blocks.ts'
 import * as questions from './messages/questions.ts'

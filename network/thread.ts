@@ -10,7 +10,7 @@
  * A turn lasts until no promise is ready to go on. So it covers all that the work causes before it waits for a
  * socket, the disk or another thread. Costly work after such a wait must take another turn.
  */
-import { RecentMap } from '../base/index.ts'
+import { RecentMap } from '../core/base/index.ts'
 import { abortedBy } from './deadline.ts'
 import { MAX_CHARGE_MS, MAX_SLICE_MS, MAX_THREAD_LINES, MIN_SLICE_MS } from './limits.ts'
 import { monotonic } from './tuning.ts'

@@ -1,7 +1,7 @@
 /** Values that replace the default limits of a transport, for tests that cannot wait for the real time limits. */
 import type { SetTimer } from './deadline.ts'
+import type { ScoreOptions } from './peers/scores.ts'
 import { PROTOCOL_LIMITS, type ProtocolLimits } from './protocols.ts'
-import type { ScoreOptions } from './scores.ts'
 import type { Protocol } from './types.ts'
 
 export interface Tuning {

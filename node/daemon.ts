@@ -1,10 +1,10 @@
 /** The daemon of a home directory: a node on the real clock, libp2p and LevelDB. */
 
 import { readFile } from 'node:fs/promises'
-import { equalBytes } from '../base/index.ts'
 import { validatorAddresses } from '../client/index.ts'
-import { publicKeyOf } from '../crypto/index.ts'
-import { genesisAt, type State } from '../ledger/index.ts'
+import { equalBytes } from '../core/base/index.ts'
+import { publicKeyOf } from '../core/crypto/index.ts'
+import { genesisAt, type State } from '../core/ledger/index.ts'
 import { type Answerer, createLibp2pTransport, type Libp2pTransport, withAnswerer } from '../network/index.ts'
 import { usableAddresses } from '../network/multiaddrs.ts'
 import {
@@ -15,7 +15,6 @@ import {
   storedHeight,
   systemFiles,
 } from '../storage/index.ts'
-import { parseHttpListen, type RunningWeb, startWeb } from '../web/index.ts'
 import { systemClock } from './clock.ts'
 import type { Diagnostics } from './diagnostics.ts'
 import { watchMachine } from './health/machine.ts'
@@ -36,6 +35,7 @@ import { systemRandom } from './random.ts'
 import { isRestored, restoredGuards } from './repair/restored-home.ts'
 import { startThread } from './thread.ts'
 import { createVerifierPool } from './verifier/verifier-pool.ts'
+import { parseHttpListen, type RunningWeb, startWeb } from './web/index.ts'
 
 /** A running node. `stop` stops its parts in the reverse order of starting. */
 export interface Daemon extends Pick<Lifetime, 'stop' | 'done'> {

@@ -1,7 +1,8 @@
 /** The report that `psephos status` shows, as JSON. A node makes it about itself, so other nodes never rely on it. */
-import { present, toHex } from '../base/index.ts'
+
 import { awaitedExchanges, missingNames, waitingText } from '../client/index.ts'
 import type { HeightReport } from '../consensus/index.ts'
+import { present, toHex } from '../core/base/index.ts'
 import {
   convictionOf,
   type ElectionRecord,
@@ -11,7 +12,7 @@ import {
   type State,
   type StatementSlot,
   stateRoot,
-} from '../ledger/index.ts'
+} from '../core/ledger/index.ts'
 import type { Transport } from '../network/index.ts'
 import type { Journal } from '../storage/index.ts'
 import type { Agreement } from './agreement/agreement.ts'

@@ -1,9 +1,9 @@
 /** The end of a long-running part of a process, such as a daemon, and the errors that it reports. */
 import { NetworkError, type NetworkErrorCode } from '../network/index.ts'
 import { StorageError, type StorageErrorCode } from '../storage/index.ts'
-import { WebError } from '../web/index.ts'
 import { NodeError, type NodeErrorCode } from './error.ts'
 import type { Logger } from './log.ts'
+import { WebError } from './web/index.ts'
 
 export interface Lifetime {
   /** Resolves when everything stopped on request. Rejects with a `NodeError` when a failure stopped it. */

@@ -1,5 +1,5 @@
 /** The limits and delays of a node, each with its reason. */
-import { assert } from '../base/index.ts'
+import { assert } from '../core/base/index.ts'
 
 const KIB = 1024
 const MIB = 1024 * KIB

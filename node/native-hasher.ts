@@ -4,7 +4,7 @@
  */
 import { setHasher } from '@chainsafe/persistent-merkle-tree'
 import { hasher as portable } from '@chainsafe/persistent-merkle-tree/hasher/as-sha256'
-import { equalBytes } from '../base/index.ts'
+import { equalBytes } from '../core/base/index.ts'
 
 /** Test input: more nodes than any instruction processes at once, and an odd number of pairs. */
 const SAMPLE: Uint8Array = Uint8Array.from({ length: 64 * 37 }, (_, i) => (i * 167 + (i >> 8)) % 256)
@@ -16,7 +16,7 @@ export async function hashNatively(): Promise<boolean> {
     if (!equalBytes(hashesBy(native.hashInto), hashesBy(portable.hashInto))) return false
     const { hasher } = await import('@chainsafe/persistent-merkle-tree/hasher/hashtree')
     // This module sets the portable hasher when it is loaded, which must not happen later.
-    await import('../base/ssz/index.ts')
+    await import('../core/base/ssz/index.ts')
     setHasher(hasher)
     return true
   } catch {

@@ -2,9 +2,9 @@
  * A node on top of ports: clock, transport, storage, randomness, logger. The daemon passes the real adapters. Tests and simulators run the same code with a
  * manual clock and memory adapters.
  */
-import { toHex } from '../base/index.ts'
-import { arithmetic, createSigner, type Random } from '../crypto/index.ts'
-import type { Genesis, Release } from '../ledger/index.ts'
+import { toHex } from '../core/base/index.ts'
+import { arithmetic, createSigner, type Random } from '../core/crypto/index.ts'
+import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { Transport } from '../network/index.ts'
 import { type Database, type Journal, type LastSigned, MAX_JOURNAL_BYTES } from '../storage/index.ts'
 import { Agreement } from './agreement/agreement.ts'

@@ -1,5 +1,5 @@
 /** The system's randomness. */
 import { randomBytes } from 'node:crypto'
-import type { Random } from '../crypto/index.ts'
+import type { Random } from '../core/crypto/index.ts'
 
 export const systemRandom: Random = (length) => new Uint8Array(randomBytes(length))

@@ -1,6 +1,6 @@
 /**
- * Compiles the kernel (`crypto/kernel/assembly`, AssemblyScript) to WebAssembly in three variants: without 128-bit vectors, with them, and with fused
- * multiply-add. Also compiles the kernel for secrets, which needs vectors. Writes `binaries.json` and `secrets.json` in `crypto/kernel`, which are in the repository so
+ * Compiles the kernel (`core/crypto/kernel/assembly`, AssemblyScript) to WebAssembly in three variants: without 128-bit vectors, with them, and with fused
+ * multiply-add. Also compiles the kernel for secrets, which needs vectors. Writes `binaries.json` and `secrets.json` in `core/crypto/kernel`, which are in the repository so
  * that psephos runs without compiling them. `npm run build:kernel`; a test compares the files with their source.
  */
 import { type ChildProcess, fork } from 'node:child_process'
@@ -8,8 +8,8 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { KERNEL_KINDS, type KernelKind } from '../crypto/kernel/kinds.ts'
-import { allowRelaxedVectors } from '../crypto/kernel/relaxed-vectors.ts'
+import { KERNEL_KINDS, type KernelKind } from '../core/crypto/kernel/kinds.ts'
+import { allowRelaxedVectors } from '../core/crypto/kernel/relaxed-vectors.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 const OPTIONS = [
@@ -43,7 +43,7 @@ export async function compileKernel(
   try {
     const file = join(directory, 'kernel.wasm')
     await compile([
-      `crypto/kernel/assembly/${entry}`,
+      `core/crypto/kernel/assembly/${entry}`,
       ...OPTIONS,
       ...(isQuick ? [] : ['-O3']),
       // The compiler repeats all passes until the code is small. Passes that add instructions would never end.

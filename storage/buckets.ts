@@ -2,7 +2,7 @@
  * The keys of the chain store. Each kind of entry has a numbered bucket, and the number is the first byte of its keys. A number is never
  * reused for another kind. A change of this layout raises `SCHEMA_VERSION` and adds a step to `migrations.ts`.
  */
-import { assert, concat } from '../base/index.ts'
+import { assert, concat } from '../core/base/index.ts'
 
 /** The version of the layout below. */
 export const SCHEMA_VERSION = 6

@@ -5,7 +5,7 @@
  * The caller must have verified block, certificate and changes, which are opaque here. The store itself checks the schema version and the
  * network id before anything else, that heights have no gap, and that all required entries exist (otherwise `damaged`).
  */
-import { assert, concat, equalBytes, toHex } from '../base/index.ts'
+import { assert, concat, equalBytes, toHex } from '../core/base/index.ts'
 import {
   BUCKET,
   type Bucket,

@@ -1,5 +1,5 @@
 /** The checks that every database adapter makes of its arguments. */
-import { assert } from '../base/index.ts'
+import { assert } from '../core/base/index.ts'
 import { MAX_BATCH_OPERATIONS, MAX_KEY_BYTES, MAX_VALUE_BYTES } from './limits.ts'
 import type { Operation, Range } from './types.ts'
 

@@ -6,7 +6,7 @@ import { closeSync, fsync, openSync, writeFileSync } from 'node:fs'
 import { constants, copyFile, type FileHandle, mkdir, open, readFile, rename, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
-import { reasonOf } from '../base/index.ts'
+import { reasonOf } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import type { Files, OpenFile } from './types.ts'
 

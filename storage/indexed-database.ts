@@ -9,7 +9,7 @@
  * must ensure this themselves. A browser may delete the database if the disk is full or its user asks for it, so the program must be able to start
  * again without it.
  */
-import { compareBytes, reasonOf } from '../base/index.ts'
+import { compareBytes, reasonOf } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './checks.ts'
 import { StorageError } from './errors.ts'
 import { LOCK_TIMEOUT_MS } from './limits.ts'

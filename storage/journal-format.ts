@@ -14,7 +14,7 @@
  * - A body that does not match its checksum is damage if another frame follows it.
  */
 import { crc32 } from 'node:zlib'
-import { assert } from '../base/index.ts'
+import { assert } from '../core/base/index.ts'
 
 const MAGIC: Uint8Array = new TextEncoder().encode('PSEPHOSJ')
 const VERSION = 1

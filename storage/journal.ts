@@ -7,7 +7,7 @@
  * after it was written completely, it looks like a frame that a power cut tore, and is dropped too. The last-signed record protects against
  * double signing in this case.
  */
-import { assert, concat, Turns } from '../base/index.ts'
+import { assert, concat, Turns } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import { failure, NO_FILE, NO_FILES, systemFiles, withFailure } from './files.ts'
 import {

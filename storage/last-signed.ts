@@ -21,7 +21,7 @@ import {
   Turns,
   toHex,
   utf8,
-} from '../base/index.ts'
+} from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import { failure, NO_FILES, systemFiles, withFailure } from './files.ts'
 import { MAX_LAST_SIGNED_BYTES } from './limits.ts'

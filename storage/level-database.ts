@@ -6,7 +6,7 @@
  */
 import { readdir } from 'node:fs/promises'
 import { ClassicLevel } from 'classic-level'
-import { reasonOf } from '../base/index.ts'
+import { reasonOf } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './checks.ts'
 import { StorageError, type StorageErrorCode } from './errors.ts'
 import { MAX_OPEN_FILES } from './limits.ts'

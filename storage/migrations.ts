@@ -6,7 +6,7 @@
  *
  * The tests keep a database of each version from which an upgrade is possible (`test/fixtures`).
  */
-import { assert } from '../base/index.ts'
+import { assert } from '../core/base/index.ts'
 import { BUCKET, fromUint32, fromUint64, keyIn, SCHEMA_VERSION, uint32, uint64 } from './buckets.ts'
 import { damaged } from './errors.ts'
 import { BLOCKS_A_PIECE } from './limits.ts'

@@ -7,7 +7,7 @@
  * Unpacking accepts any bytes. It returns undefined if they are not a packed value or would exceed the largest value.
  */
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import { concat } from '../base/index.ts'
+import { concat } from '../core/base/index.ts'
 import { MAX_DEFLATED_BYTES, MAX_VALUE_BYTES } from './limits.ts'
 
 const PLAIN = 0

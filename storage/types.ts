@@ -1,5 +1,5 @@
 /** The ports of this folder. Each has a durable adapter and a memory adapter, and both pass the same contract tests. */
-import type { Refusal, Result } from '../base/index.ts'
+import type { Refusal, Result } from '../core/base/index.ts'
 
 /** One operation of a batch. Removing an absent key does nothing. */
 export type Operation =

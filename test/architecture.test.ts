@@ -12,8 +12,14 @@ import {
   checkPurity,
   checkUnused,
   importsOf,
-} from './support/architecture-rules.ts'
-import { aSourceFile, ROOT, SOURCE_FOLDERS, type SourceFile, sourceFiles } from './support/source-files.ts'
+} from './support/source/architecture-rules.ts'
+import {
+  aSourceFile,
+  ROOT,
+  SOURCE_FOLDERS,
+  type SourceFile,
+  sourceFiles,
+} from './support/source/source-files.ts'
 
 const PRODUCT: readonly SourceFile[] = sourceFiles(SOURCE_FOLDERS)
 /** Packages that make or test psephos, and are in no program of it. */
@@ -37,18 +43,18 @@ const TOOLS: ReadonlySet<string> = new Set([
 const ENTRIES: readonly string[] = [
   'node/loader.ts',
   'node/trustee/mixer-worker.ts',
-  'cli/main.ts',
-  'office/audit/audit-worker.ts',
-  'office/voters/issue-worker.ts',
-  'web/web-worker.ts',
+  'apps/cli/main.ts',
+  'apps/office/audit/audit-worker.ts',
+  'apps/office/voters/issue-worker.ts',
+  'node/web/web-worker.ts',
   'client/programs.ts',
   'client/pages.ts',
-  'crypto/kernel/start-in-pages.ts',
-  'crypto/kernel/at-once.ts',
-  'pages/vote/main.ts',
-  'pages/results/main.ts',
-  'pages/trial/main.ts',
-  'desk/script.ts',
+  'core/crypto/kernel/start-in-pages.ts',
+  'core/crypto/kernel/at-once.ts',
+  'apps/pages/vote/main.ts',
+  'apps/pages/results/main.ts',
+  'apps/pages/trial/main.ts',
+  'apps/desk/script.ts',
 ]
 
 describe('the architecture', () => {
@@ -75,7 +81,7 @@ describe('the architecture', () => {
 
   it('has an index.ts in every folder that re-exports and does nothing else', () => {
     // Nothing imports the command line.
-    const folders = SOURCE_FOLDERS.filter((folder) => folder !== 'cli')
+    const folders = SOURCE_FOLDERS.filter((folder) => folder !== 'apps/cli')
     assert.deepEqual(checkIndexes(PRODUCT, folders), [])
   })
 
@@ -86,7 +92,7 @@ describe('the architecture', () => {
   it('has no file that nothing imports', () => {
     // Pages load the texts of a language by its tag.
     const texts = PRODUCT.map(({ path }) => path).filter((path) =>
-      /^pages\/\w+\/texts\/[a-z]+\.ts$/.test(path),
+      /^apps\/pages\/\w+\/texts\/[a-z]+\.ts$/.test(path),
     )
     assert.deepEqual(checkUnused(PRODUCT, [...ENTRIES, ...texts]), [])
   })
@@ -142,74 +148,77 @@ describe('the check of imports', () => {
 
   it('convicts an import against the direction', () => {
     const found = checkFolders([
-      aSourceFile('ledger/a.ts', "import { step } from '../consensus/index.ts'"),
-      aSourceFile('crypto/a.ts', "import type { Ballot } from '../election/index.ts'"),
+      aSourceFile('core/ledger/a.ts', "import { step } from '../../consensus/index.ts'"),
+      aSourceFile('core/crypto/a.ts', "import type { Ballot } from '../core/election/index.ts'"),
       aSourceFile('storage/a.ts', "\nexport * from '../network/index.ts'"),
       aSourceFile('client/a.ts', "const x = await import('../node/index.ts')"),
-      aSourceFile('base/a.ts', "import { x } from '../test/support/x.ts'"),
+      aSourceFile('core/base/a.ts', "import { x } from '../../test/support/x.ts'"),
     ])
     assert.deepEqual(found, [
-      'ledger/a.ts:1: ledger may not import consensus',
-      'crypto/a.ts:1: crypto may not import election',
+      'core/ledger/a.ts:1: core/ledger may not import consensus',
+      'core/crypto/a.ts:1: core/crypto may not import core/election',
       'storage/a.ts:2: storage may not import network',
       'client/a.ts:1: client may not import node',
-      'base/a.ts:1: imports test/support/x.ts, outside the product',
+      'core/base/a.ts:1: imports test/support/x.ts, outside the product',
     ])
   })
 
   it('convicts an import past an index.ts, and acquits what is allowed', () => {
     const found = checkFolders([
-      aSourceFile('ledger/a.ts', "import { x } from '../election/ballot.ts'"),
+      aSourceFile('core/ledger/a.ts', "import { x } from '../core/election/ballot.ts'"),
       aSourceFile(
-        'cli/a.ts',
-        "import { x } from '../client/voter.ts'\nimport { y } from '../node/daemon.ts'",
+        'apps/cli/a.ts',
+        "import { x } from '../../client/voter.ts'\nimport { y } from '../../node/daemon.ts'",
       ),
-      aSourceFile('ledger/b.ts', "import { x } from '../election/index.ts'\nimport { y } from './a.ts'"),
+      aSourceFile(
+        'core/ledger/b.ts',
+        "import { x } from '../core/election/index.ts'\nimport { y } from './a.ts'",
+      ),
       aSourceFile('client/b.ts', "import { x } from '../network/browser.ts'"),
       aSourceFile('client/pages.ts', "import { x } from '../network/browser.ts'"),
-      aSourceFile('ledger/c.ts', "import { x } from '../base/ssz/index.ts'"),
+      aSourceFile('core/ledger/c.ts', "import { x } from '../core/base/ssz/index.ts'"),
     ])
     assert.deepEqual(found, [
-      'ledger/a.ts:1: imports election/ballot.ts past election/index.ts',
-      'cli/a.ts:1: imports client/voter.ts past client/index.ts',
+      'core/ledger/a.ts:1: imports core/election/ballot.ts past core/election/index.ts',
+      'apps/cli/a.ts:1: imports client/voter.ts past client/index.ts',
       'client/b.ts:1: imports network/browser.ts past network/index.ts',
     ])
   })
 
   it('convicts circles, also those of types', () => {
     const files = [
-      aSourceFile('base/a.ts', "import { b } from './b.ts'"),
-      aSourceFile('base/b.ts', "import { c } from './c.ts'"),
-      aSourceFile('base/c.ts', "import { b } from './b.ts'\nimport type { A } from './a.ts'"),
-      aSourceFile('base/d.ts', "import type { A } from './a.ts'"),
+      aSourceFile('core/base/a.ts', "import { b } from './b.ts'"),
+      aSourceFile('core/base/b.ts', "import { c } from './c.ts'"),
+      aSourceFile('core/base/c.ts', "import { b } from './b.ts'\nimport type { A } from './a.ts'"),
+      aSourceFile('core/base/d.ts', "import type { A } from './a.ts'"),
     ]
     assert.deepEqual(checkCircles(files), [
-      'base/b.ts -> base/c.ts -> base/b.ts',
-      'base/a.ts -> base/b.ts -> base/c.ts -> base/a.ts',
+      'core/base/b.ts -> core/base/c.ts -> core/base/b.ts',
+      'core/base/a.ts -> core/base/b.ts -> core/base/c.ts -> core/base/a.ts',
     ])
   })
 
   it('convicts files that nothing imports', () => {
     const files = [
-      aSourceFile('base/index.ts', "export { a } from './a.ts'"),
-      aSourceFile('base/a.ts', ''),
-      aSourceFile('base/b.ts', "import { c } from './c.ts'"),
-      aSourceFile('base/c.ts', "import { b } from './b.ts'"),
-      aSourceFile('cli/main.ts', "import { start } from '../node/start.ts'"),
+      aSourceFile('core/base/index.ts', "export { a } from './a.ts'"),
+      aSourceFile('core/base/a.ts', ''),
+      aSourceFile('core/base/b.ts', "import { c } from './c.ts'"),
+      aSourceFile('core/base/c.ts', "import { b } from './b.ts'"),
+      aSourceFile('apps/cli/main.ts', "import { start } from '../../node/start.ts'"),
       aSourceFile('node/start.ts', ''),
     ]
-    assert.deepEqual(checkUnused(files, ['cli/main.ts']), [
-      'base/b.ts: nothing imports it',
-      'base/c.ts: nothing imports it',
+    assert.deepEqual(checkUnused(files, ['apps/cli/main.ts']), [
+      'core/base/b.ts: nothing imports it',
+      'core/base/c.ts: nothing imports it',
     ])
   })
 
   it('convicts packages that are missing or idle in package.json', () => {
     const files = [
-      aSourceFile('base/a.ts', "import { x } from '@a/b/c.js'\nimport 'd/auto'\nimport 'node:fs'"),
+      aSourceFile('core/base/a.ts', "import { x } from '@a/b/c.js'\nimport 'd/auto'\nimport 'node:fs'"),
     ]
     assert.deepEqual(checkPackages(files, ['@a/b', 'e']), [
-      'base/a.ts:2: d is not among the dependencies',
+      'core/base/a.ts:2: d is not among the dependencies',
       'package.json: nothing imports e',
     ])
   })
@@ -232,18 +241,18 @@ describe('the check of purity', () => {
       // biome-ignore lint/suspicious/noTemplateCurlyInString: source as text
       'const x = `${Date.now()}`',
     ]) {
-      assert.equal(checkPurity([aSourceFile('ledger/a.ts', line)]).length, 1, line)
+      assert.equal(checkPurity([aSourceFile('core/ledger/a.ts', line)]).length, 1, line)
     }
   })
 
   it('acquits names that only look alike', () => {
     const file = aSourceFile(
-      'ledger/a.ts',
+      'core/ledger/a.ts',
       [
         '// Date.now() is not for us; nor is process',
         "const text = 'Date'",
         'const closingDate = block.process',
-        "import { hash } from '../crypto/index.ts'",
+        "import { hash } from '../core/crypto/index.ts'",
         'function f(options: { readonly process: boolean }): void {}',
       ].join('\n'),
     )
@@ -263,24 +272,29 @@ describe('the check of purity', () => {
 describe('the check of list types', () => {
   it('convicts those that come from the library, and acquits types and what else comes from there', () => {
     const files = [
-      aSourceFile('ledger/a.ts', "import { ContainerType, ListBasicType } from '@chainsafe/ssz'"),
-      aSourceFile('ledger/b.ts', "import { ByteVectorType, type ListCompositeType } from '@chainsafe/ssz'"),
+      aSourceFile('core/ledger/a.ts', "import { ContainerType, ListBasicType } from '@chainsafe/ssz'"),
+      aSourceFile(
+        'core/ledger/b.ts',
+        "import { ByteVectorType, type ListCompositeType } from '@chainsafe/ssz'",
+      ),
     ]
-    assert.deepEqual(checkListTypes(files), ['ledger/a.ts:1: ListBasicType comes from base/ssz/index.ts'])
+    assert.deepEqual(checkListTypes(files), [
+      'core/ledger/a.ts:1: ListBasicType comes from core/base/ssz/index.ts',
+    ])
   })
 })
 
 describe('the check of index files', () => {
   it('convicts a missing index.ts, and logic in one', () => {
     const files = [
-      aSourceFile('base/index.ts', "/** Doc. */\nexport { a } from './a.ts'\nexport const b = 1"),
-      aSourceFile('crypto/index.ts', "export { a, type B } from './a.ts'\nexport type * from './b.ts'"),
-      aSourceFile('crypto/browser.ts', "import './a.ts'"),
+      aSourceFile('core/base/index.ts', "/** Doc. */\nexport { a } from './a.ts'\nexport const b = 1"),
+      aSourceFile('core/crypto/index.ts', "export { a, type B } from './a.ts'\nexport type * from './b.ts'"),
+      aSourceFile('core/crypto/browser.ts', "import './a.ts'"),
     ]
-    assert.deepEqual(checkIndexes(files, ['base', 'crypto', 'ledger']), [
-      'base/index.ts:3: something else than a re-export',
-      'crypto/browser.ts:1: something else than a re-export',
-      'ledger/: has no index.ts',
+    assert.deepEqual(checkIndexes(files, ['core/base', 'core/crypto', 'core/ledger']), [
+      'core/base/index.ts:3: something else than a re-export',
+      'core/crypto/browser.ts:1: something else than a re-export',
+      'core/ledger/: has no index.ts',
     ])
   })
 })

@@ -2,17 +2,22 @@
 import assert from 'node:assert/strict'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { commandsOf } from './support/document-commands.ts'
+import { commandsOf } from './support/source/document-commands.ts'
 import {
   checkFileNames,
   checkLinks,
   checkScripts,
   checkTestTitles,
   type MarkdownFile,
-} from './support/document-rules.ts'
-import { filesBelow, ROOT, SOURCE_FOLDERS } from './support/source-files.ts'
+} from './support/source/document-rules.ts'
+import { filesBelow, ROOT, SOURCE_FOLDERS } from './support/source/source-files.ts'
 
-const FOLDERS: readonly string[] = [...SOURCE_FOLDERS, 'test', 'bench', 'docs', 'scripts']
+const FOLDERS: readonly string[] = [
+  ...new Set(SOURCE_FOLDERS.map((folder) => folder.split('/')[0]!)),
+  'test',
+  'docs',
+  'scripts',
+]
 const AT_THE_TOP = ['README.md', 'ARCHITECTURE.md', 'CONTRIBUTING.md'] as const
 const DOCUMENTS: readonly MarkdownFile[] = [...AT_THE_TOP, ...FOLDERS.flatMap(filesBelow)]
   .filter((path) => path.endsWith('.md') && exists(path))

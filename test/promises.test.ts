@@ -3,18 +3,18 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Command, Option } from 'commander'
-import { createProgram } from '../cli/program.ts'
-import { readSettings } from '../enrolment/settings.ts'
+import { createProgram } from '../apps/cli/program.ts'
+import { readSettings } from '../apps/enrolment/settings.ts'
+import { openKeys } from '../apps/pages/vote/enrolment/keys.ts'
+import { openOwnBallots } from '../apps/pages/vote/receipts.ts'
 import { checkSettings, SETTING_NAMES } from '../node/home/settings.ts'
-import { openKeys } from '../pages/vote/enrolment/keys.ts'
-import { openOwnBallots } from '../pages/vote/receipts.ts'
 import { RELEASES, type Released } from './promises/released.ts'
-import { releasedFiles } from './support/old-database.ts'
-import { inTemporaryDirectory } from './support/temporary-directory.ts'
+import { inTemporaryDirectory } from './support/basics/temporary-directory.ts'
+import { releasedFiles } from './support/releases/old-database.ts'
 
 const ENTRIES: Readonly<Record<keyof Released['exports'], () => Promise<object>>> = {
-  election: () => import('../election/index.ts'),
-  ledger: () => import('../ledger/index.ts'),
+  election: () => import('../core/election/index.ts'),
+  ledger: () => import('../core/ledger/index.ts'),
   consensus: () => import('../consensus/index.ts'),
   client: () => import('../client/programs.ts'),
   'client (browser)': () => import('../client/pages.ts'),

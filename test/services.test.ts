@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { parse } from 'yaml'
-import { checkDockerfile, instructionsOf } from './support/dockerfile-rules.ts'
-import { ROOT, SOURCE_FOLDERS } from './support/source-files.ts'
-import { inTemporaryDirectory } from './support/temporary-directory.ts'
+import { inTemporaryDirectory } from './support/basics/temporary-directory.ts'
+import { checkDockerfile, instructionsOf } from './support/source/dockerfile-rules.ts'
+import { ROOT, SOURCE_FOLDERS } from './support/source/source-files.ts'
 
 const UNIT = 'ops/systemd/psephos@.service'
 /** In tenths, as systemd counts: 0 is no exposure, 100 a service without any protection. */

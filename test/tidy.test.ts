@@ -1,7 +1,7 @@
 /** Habits of style, checked on the source itself; first the checks are checked. */
 import assert from 'node:assert/strict'
-import { aSourceFile, SOURCE_FOLDERS, type SourceFile, sourceFiles } from './support/source-files.ts'
-import { sourceText } from './support/source-text.ts'
+import { aSourceFile, SOURCE_FOLDERS, type SourceFile, sourceFiles } from './support/source/source-files.ts'
+import { sourceText } from './support/source/source-text.ts'
 import {
   checkGlossary,
   checkLeftovers,
@@ -9,10 +9,10 @@ import {
   checkNames,
   GLOSSARY,
   MAX_LINES,
-} from './support/tidy-rules.ts'
+} from './support/source/tidy-rules.ts'
 
 const PRODUCT: readonly SourceFile[] = sourceFiles(SOURCE_FOLDERS)
-const ALL: readonly SourceFile[] = [...PRODUCT, ...sourceFiles(['test', 'bench', 'scripts'])]
+const ALL: readonly SourceFile[] = [...PRODUCT, ...sourceFiles(['test', 'scripts'])]
 
 describe('the source', () => {
   it('has no file that is too long', () => {

@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { allMetrics, namesIn } from './support/metrics.ts'
-import { ROOT } from './support/source-files.ts'
-import { allAlerts, DASHBOARD_FILES, expressionsIn, metricsOf } from './support/watching.ts'
+import { allMetrics, namesIn } from './support/node/metrics.ts'
+import { allAlerts, DASHBOARD_FILES, expressionsIn, metricsOf } from './support/node/watching.ts'
+import { ROOT } from './support/source/source-files.ts'
 
 describe('dashboards and alerts', () => {
   let known: ReadonlySet<string> = new Set()

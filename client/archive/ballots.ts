@@ -1,6 +1,6 @@
 /** Reads which public credentials have cast the ballots of a verified archive. */
-import { fromUtf8, ok, type Refusal, type Result } from '../../base/index.ts'
-import { archiveParts, type ByteSource, parseEvent } from '../../election/index.ts'
+import { fromUtf8, ok, type Refusal, type Result } from '../../core/base/index.ts'
+import { archiveParts, type ByteSource, parseEvent } from '../../core/election/index.ts'
 
 /** A ballot on the board. */
 export interface ArchivedBallot {

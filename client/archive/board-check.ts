@@ -11,14 +11,14 @@ import {
   type Result,
   refuse,
   toHex,
-} from '../../base/index.ts'
+} from '../../core/base/index.ts'
 import {
   type ArchivePart,
   type BoardHead,
   type EventType,
   followingEvent,
   isNamedByItsHash,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { EVENT_DATA_BYTES_MAX, EVENT_DATA_MAX } from '../limits.ts'
 
 type Fault = Refusal<'archive-malformed' | 'other-board'>

@@ -9,8 +9,16 @@
  * class throws. If an invalid ballot or shuffle is on a board that ends in the certified head, then a quorum finalised
  * it, and `fault` reports this.
  */
-import { assert, equalBytes, fromHex, fromUtf8, type Refusal, type Result, toHex } from '../../base/index.ts'
-import { decodeShuffle, sortedRow } from '../../election/any/index.ts'
+import {
+  assert,
+  equalBytes,
+  fromHex,
+  fromUtf8,
+  type Refusal,
+  type Result,
+  toHex,
+} from '../../core/base/index.ts'
+import { decodeShuffle, sortedRow } from '../../core/election/any/index.ts'
 import {
   type AnyBallot,
   type AnyElection,
@@ -30,8 +38,8 @@ import {
   parseOwned,
   parseSetup,
   tracker,
-} from '../../election/index.ts'
-import { electionOf, isTrusteesShuffle, type MixedRows, neededOwners } from '../../ledger/index.ts'
+} from '../../core/election/index.ts'
+import { electionOf, isTrusteesShuffle, type MixedRows, neededOwners } from '../../core/ledger/index.ts'
 import { RECOUNT_BATCH } from '../limits.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 

@@ -5,9 +5,9 @@
  * The archive is checked while it arrives and is written to a sink, so the client never holds all of it.
  */
 
-import { concatAll, equalBytes, ok } from '../../base/index.ts'
-import type { BoardHead } from '../../election/index.ts'
-import { archiveTimestamp, type ElectionRecord } from '../../ledger/index.ts'
+import { concatAll, equalBytes, ok } from '../../core/base/index.ts'
+import type { BoardHead } from '../../core/election/index.ts'
+import { archiveTimestamp, type ElectionRecord } from '../../core/ledger/index.ts'
 import { encodeUuid } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'

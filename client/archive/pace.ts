@@ -2,8 +2,8 @@
  * Limits how much one peer may send as an archive, and how slowly. Only the end of an archive proves its beginning, so
  * the limits follow from the certified record.
  */
-import { arrivingParts, choiceCount } from '../../election/index.ts'
-import type { ElectionRecord } from '../../ledger/index.ts'
+import { arrivingParts, choiceCount } from '../../core/election/index.ts'
+import type { ElectionRecord } from '../../core/ledger/index.ts'
 import { ARCHIVE_PART_BYTES, RECOUNT_PATIENCE_MS } from '../limits.ts'
 
 interface Pace {

@@ -1,6 +1,6 @@
 /** The factor proofs of a certified record, which belong beside its archive. */
-import { encodeProofsFile, type FactorProofs } from '../../election/index.ts'
-import type { ElectionRecord } from '../../ledger/index.ts'
+import { encodeProofsFile, type FactorProofs } from '../../core/election/index.ts'
+import type { ElectionRecord } from '../../core/ledger/index.ts'
 
 /** Returns the proofs of an election's decryptions. Undefined if it has none, as before protocol version 4. */
 export function factorProofsOf({

@@ -5,8 +5,8 @@
  * A peer is left at its first invalid ballot or shuffle. Only if no peer has a valid board is its archive read to the
  * end, to learn whether a quorum has certified it.
  */
-import { ok, type Refusal, type Result, reasonOf, refuse } from '../../base/index.ts'
-import type { MixedRows } from '../../ledger/index.ts'
+import { ok, type Refusal, type Result, reasonOf, refuse } from '../../core/base/index.ts'
+import type { MixedRows } from '../../core/ledger/index.ts'
 import { encodeUuid, type PeerName, type Transport } from '../../network/index.ts'
 import type { Client } from '../client.ts'
 import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS } from '../limits.ts'

@@ -1,7 +1,7 @@
 /** Reads the ballots that their voters have replaced. One voter can cause thousands of them. */
-import { toHex } from '../../base/index.ts'
-import type { AnyBallot } from '../../election/index.ts'
-import { decodeTransaction, MAX_TRANSACTION_BYTES, transactionId } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import type { AnyBallot } from '../../core/election/index.ts'
+import { decodeTransaction, MAX_TRANSACTION_BYTES, transactionId } from '../../core/ledger/index.ts'
 import { encodeIds, type PeerName, type Transport } from '../../network/index.ts'
 import type { Client } from '../client.ts'
 import { REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'

@@ -4,9 +4,14 @@
  * signed lists say who was struck off, and their signatures are verified here. So are the tickets that trustees have opened (`records/opened.ts`). This proves that no ballot was left out for any other reason, and that
  * the archive has no ballot of a struck-off voter.
  */
-import { equalBytes, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
-import { type ByteSource, ballotId, sourceOf, tracker } from '../../election/index.ts'
-import { ballotsRootOf, decodeTransaction, type ElectionRecord, verifyAuthor } from '../../ledger/index.ts'
+import { equalBytes, fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { type ByteSource, ballotId, sourceOf, tracker } from '../../core/election/index.ts'
+import {
+  ballotsRootOf,
+  decodeTransaction,
+  type ElectionRecord,
+  verifyAuthor,
+} from '../../core/ledger/index.ts'
 import { decodePlacedBallot, encodeLeftOutRequest } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { LEFT_OUT_BYTES_MAX, LEFT_OUT_CHUNKS_MAX } from '../limits.ts'

@@ -5,8 +5,8 @@ import {
   isNumbers,
   type NumbersQuestion,
   statedMethod,
-} from '../../election/any/index.ts'
-import type { Tie } from '../../election/counting/index.ts'
+} from '../../core/election/any/index.ts'
+import type { Tie } from '../../core/election/counting/index.ts'
 import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
 import { type CountPart, type TextPart, textPart } from './parts.ts'
 import { gradesParts, pairsParts, pointsParts } from './rankings.ts'

@@ -1,5 +1,5 @@
 /** The parts of an explanation, in the order in which people read them. Terminals, reports and pages each have their own look for them. */
-import { decimalText, type Fraction, type RankedOutcome } from '../../election/counting/index.ts'
+import { decimalText, type Fraction, type RankedOutcome } from '../../core/election/counting/index.ts'
 import type { CountWords } from './texts.ts'
 
 export type CountPart = TextPart | TablePart | PicturePart

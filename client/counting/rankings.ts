@@ -1,5 +1,5 @@
 /** Explains the methods that put all answers in an order: pairs, grades and points. */
-import type { GradesOutcome, PairsOutcome, PointsOutcome } from '../../election/counting/index.ts'
+import type { GradesOutcome, PairsOutcome, PointsOutcome } from '../../core/election/counting/index.ts'
 import { type CountPart, placesFor, placesIn, textPart, votesText } from './parts.ts'
 import type { CountWords } from './texts.ts'
 

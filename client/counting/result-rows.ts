@@ -1,7 +1,12 @@
 /** Results as tables: the rows of spreadsheets and CSV files, electronic, on paper and in all. */
-import type { NumbersQuestion } from '../../election/any/index.ts'
-import { type AnyQuestion, type Counts, choiceNames, isNumbers } from '../../election/index.ts'
-import { agreedTotals, type ElectionRecord, type PaperTotals, votersOnPaper } from '../../ledger/index.ts'
+import type { NumbersQuestion } from '../../core/election/any/index.ts'
+import { type AnyQuestion, type Counts, choiceNames, isNumbers } from '../../core/election/index.ts'
+import {
+  agreedTotals,
+  type ElectionRecord,
+  type PaperTotals,
+  votersOnPaper,
+} from '../../core/ledger/index.ts'
 import { type Figures, hasPaperBallots, pollFigures, recordFigures } from '../records/figures.ts'
 import type { CertifiedPoll, Electorate } from '../types.ts'
 import type { Numbers } from './counted.ts'

@@ -1,5 +1,5 @@
 /** Explains a count in rounds: a table of the votes in each round, and a sentence for what each round did. */
-import type { Fraction, Round, RoundsOutcome } from '../../election/counting/index.ts'
+import type { Fraction, Round, RoundsOutcome } from '../../core/election/counting/index.ts'
 import { type CountPart, placesFor, textPart, votesText } from './parts.ts'
 import type { CountWords } from './texts.ts'
 

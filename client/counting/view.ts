@@ -1,6 +1,6 @@
 /** A count as JSON, for programs. Answers that win, tie or drop out stand there by name; lists of numbers have the order of `answers`. */
-import { exchangeIn, type NumbersQuestion } from '../../election/any/index.ts'
-import { decimalText, type Fraction, type MethodOutcome } from '../../election/counting/index.ts'
+import { exchangeIn, type NumbersQuestion } from '../../core/election/any/index.ts'
+import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
 import { blankIn, type Counted, countNumbers, type Numbers } from './counted.ts'
 
 /** Decimal places of votes. */

@@ -2,14 +2,14 @@
  * Finds out who can really decrypt an election, and who decides on its roll. The administrator writes every name in a
  * draft, so only keys are compared with the certified holders of the network's offices.
  */
-import { equalBytes, toHex } from '../../base/index.ts'
+import { equalBytes, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
   type Ceremony,
   type ElectionDraft,
   memberNumber,
   type Party,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { Custody, KeyHolder } from '../api.ts'
 import type { CertifiedGenesis } from '../types.ts'
 

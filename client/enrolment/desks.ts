@@ -1,5 +1,5 @@
 /** What a voter's device asks enrolment desks over HTTPS. No request has cookies, or the address of the page. */
-import { reasonOf } from '../../base/index.ts'
+import { reasonOf } from '../../core/base/index.ts'
 import { webAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { DESK_ANSWER_BYTES_MAX, DESK_TIMEOUT_MS } from '../limits.ts'

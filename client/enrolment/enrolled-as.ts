@@ -5,8 +5,8 @@
  * The statement is apart from the receipt, because devices store receipts and must not store names. It is
  * signed, because a desk can pass on the receipts of other desks as its own answer.
  */
-import { utf8 } from '../../base/index.ts'
-import { sha256Hex } from '../../crypto/index.ts'
+import { utf8 } from '../../core/base/index.ts'
+import { sha256Hex } from '../../core/crypto/index.ts'
 import { parsePerson } from './answers.ts'
 import { isSigned, type ReceiptFacts, registrarsIn, ticketsHash } from './receipts.ts'
 import type { DeskReceipt, EnrolledAs } from './types.ts'

@@ -3,9 +3,9 @@
  * letter learn who votes. The same letter is valid for the exchange in reserve, if the first one is abandoned.
  */
 
-import { createExchangeBallot, exchangeIn, isReserveOf } from '../../election/any/index.ts'
-import { createCredential, credentialSecret, publicCredential } from '../../election/index.ts'
-import { countingIn, electionOf, exchangeFault } from '../../ledger/index.ts'
+import { createExchangeBallot, exchangeIn, isReserveOf } from '../../core/election/any/index.ts'
+import { createCredential, credentialSecret, publicCredential } from '../../core/election/index.ts'
+import { countingIn, electionOf, exchangeFault } from '../../core/ledger/index.ts'
 import type { PreparedExchange } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { CAST_TIMEOUT_MS } from '../limits.ts'

@@ -1,8 +1,8 @@
 /** Which exchanges of an election take credentials now, as a quorum of the validators certified them. */
-import { equalBytes } from '../../base/index.ts'
-import { type Exchange, exchangeUuid } from '../../election/any/index.ts'
-import type { AnyElection } from '../../election/index.ts'
-import { exchangeFault, isDraftedAfter, preparedElection } from '../../ledger/index.ts'
+import { equalBytes } from '../../core/base/index.ts'
+import { type Exchange, exchangeUuid } from '../../core/election/any/index.ts'
+import type { AnyElection } from '../../core/election/index.ts'
+import { exchangeFault, isDraftedAfter, preparedElection } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { type CertifiedExchange, readExchanges, readIfThere } from '../questions/exchanges.ts'
 import { type Reader, readElection } from '../reads.ts'

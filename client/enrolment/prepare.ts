@@ -4,9 +4,9 @@
  * If the election has exchanges, the credential is encrypted in a ballot of each one that may take it, and signed with a new ticket. The device does not know the
  * voter's weight, so it makes a ticket for each weight. All keys come from certified records. A desk that could name a key of its own would see the credential.
  */
-import { assert, bigEndian, fromHex, toHex } from '../../base/index.ts'
-import type { Random } from '../../crypto/index.ts'
-import { anyBallotJson, createExchangeBallot, groupOf } from '../../election/any/index.ts'
+import { assert, bigEndian, fromHex, toHex } from '../../core/base/index.ts'
+import type { Random } from '../../core/crypto/index.ts'
+import { anyBallotJson, createExchangeBallot, groupOf } from '../../core/election/any/index.ts'
 import {
   type AnyElection,
   createCredential,
@@ -18,7 +18,7 @@ import {
   publicCredential,
   publicCredentials,
   SALT_BYTES,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { PsephosError } from '../error.ts'
 import type { Reader } from '../reads.ts'
 import type { HandedTicket } from './messages.ts'

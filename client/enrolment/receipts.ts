@@ -4,8 +4,8 @@
  * A registrar signs the key of its desk for one election and until a date. With this key, the desk signs a receipt for each entry that it stores. A voter who is
  * missing on the roll shows the receipt.
  */
-import { fromHex, utf8 } from '../../base/index.ts'
-import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, sha256Hex, verifySignature } from '../../crypto/index.ts'
+import { fromHex, utf8 } from '../../core/base/index.ts'
+import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, sha256Hex, verifySignature } from '../../core/crypto/index.ts'
 import { webAddress } from '../../network/index.ts'
 import { deskAddress } from './address.ts'
 import type { DeskKey, EntryReceipt, HandedTicket } from './messages.ts'

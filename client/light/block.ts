@@ -2,9 +2,16 @@
  * Light blocks: the part of a block that convinces a client that does not execute it. A light block has a header, its signatures, and the keys of the
  * validators. The keys need no trust, because the header contains their root.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+
 import { type Certificate, decodeCertificate, encodeCertificate } from '../../consensus/index.ts'
-import { type BlockHeader, blockId, decodeHeader, encodeHeader, validatorsRoot } from '../../ledger/index.ts'
+import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import {
+  type BlockHeader,
+  blockId,
+  decodeHeader,
+  encodeHeader,
+  validatorsRoot,
+} from '../../core/ledger/index.ts'
 import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { Trust } from '../types.ts'

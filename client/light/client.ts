@@ -7,7 +7,7 @@
  * with that of another peer (`witnesses.ts`). Two certified blocks at one height prove a fork. The client stores the proof and answers no further
  * question, because people must decide which of the two chains is the network's.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { equalBytes, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { ClientError } from '../error.ts'

@@ -6,7 +6,7 @@
  *
  * Each step is verified, and each answer and the whole way have limits. If the peer breaks a rule, the verification ends, because the peer lies.
  */
-import { ok, type Result, refuse } from '../../base/index.ts'
+import { ok, type Result, refuse } from '../../core/base/index.ts'
 import {
   decodeLightBlock,
   encodeLightRequest,

@@ -2,7 +2,7 @@
  * Finds a way that verifies offline. The store may lack one, because a peer can lead the client to a head
  * without the blocks at which the validator set changed. Peers are then asked for a way from the genesis.
  */
-import { ok, type Result } from '../../base/index.ts'
+import { ok, type Result } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
 import { STORED_ENDS_MAX } from '../limits.ts'

@@ -4,7 +4,7 @@
  * in base64), and validators. Hashes and keys are hexadecimal. Anyone who has the genesis file can check it offline. If the validators have changed
  * since, the check also needs a light client's store.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
   arrayShape,
   base64Shape,
@@ -13,8 +13,8 @@ import {
   integerShape,
   literalShape,
   objectShape,
-} from '../../election/index.ts'
-import { blockId } from '../../ledger/index.ts'
+} from '../../core/election/index.ts'
+import { blockId } from '../../core/ledger/index.ts'
 import { MAX_CERTIFICATE_BYTES, MAX_HEADER_BYTES, MAX_VALIDATOR_KEYS } from '../../network/index.ts'
 import { FORK_CHARACTERS_MAX } from '../limits.ts'
 import type { Trust } from '../types.ts'

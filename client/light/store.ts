@@ -18,7 +18,7 @@ import {
   refuse,
   toBigEndian,
   toHex,
-} from '../../base/index.ts'
+} from '../../core/base/index.ts'
 import { decodeLightBlock, encodeLightBlock, type SentLightBlock } from '../../network/index.ts'
 import type { Database, Operation } from '../../storage/index.ts'
 import { STORED_ENDS_MAX, STORED_HEADS_MAX } from '../limits.ts'

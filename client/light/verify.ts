@@ -14,13 +14,14 @@
  *  L6  A quorum of its own validators signed it. [TMBC-VAL-COMMIT]
  *  L7  This release knows its protocol version. In a later version, the other fields may have another meaning.
  *
- * Deviations: all validators have equal power. The quorum is defined in `base/quorum.ts`; for sets whose size is a multiple of three, it is one less
+ * Deviations: all validators have equal power. The quorum is defined in `core/base/quorum.ts`; for sets whose size is a multiple of three, it is one less
  * than Tendermint's "more than two thirds", and as safe. Adjacent headers are also linked by the parent, which costs nothing. Without a trusting
  * period, L5 relies on former validators to protect their keys; docs/threat-model.md explains the consequences.
  */
-import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+
 import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/index.ts'
-import { newestOf, RELEASE } from '../../ledger/index.ts'
+import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { newestOf, RELEASE } from '../../core/ledger/index.ts'
 import { MAX_DRIFT_MS } from '../limits.ts'
 import { isSetOf, type Keys, type LightHead, type SignedHeader } from './block.ts'
 

@@ -2,9 +2,10 @@
  * The way from the genesis to a head, for a later offline verification. It has the blocks at which the validator set changed, and the head's own keys
  * if the last of these blocks did not announce them. It is empty as long as the validators do not change.
  */
-import { equalBytes, type Result, refuse } from '../../base/index.ts'
+
 import { quorum } from '../../consensus/index.ts'
-import { type BlockHeader, validatorsRoot } from '../../ledger/index.ts'
+import { equalBytes, type Result, refuse } from '../../core/base/index.ts'
+import { type BlockHeader, validatorsRoot } from '../../core/ledger/index.ts'
 import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
 import type { Trust } from '../types.ts'
 import {

@@ -5,7 +5,7 @@
  * Two heads at the same height are either the same block or a fork. If the heights differ, the peer with the higher head is asked for its block at
  * the lower height. If it does not answer, its answers do not count for now. If it shows a block that was never certified, it is not asked again.
  */
-import { ok, type Refusal, type Result } from '../../base/index.ts'
+import { ok, type Refusal, type Result } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { ADDRESSES_MAX, HEADS_REMEMBERED } from '../limits.ts'
 import type { Peers } from '../peers.ts'

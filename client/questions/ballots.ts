@@ -1,9 +1,9 @@
 /**
  * Reads whether a voter is on the roll, which ballots are on the board, and which of them counts for a credential. A negative answer is certified, too.
  */
-import { equalBytes, fromBase64 } from '../../base/index.ts'
-import { type AnyBallot, ballotId, tracker as trackerOf } from '../../election/index.ts'
-import { countingIn } from '../../ledger/index.ts'
+import { equalBytes, fromBase64 } from '../../core/base/index.ts'
+import { type AnyBallot, ballotId, tracker as trackerOf } from '../../core/election/index.ts'
+import { countingIn } from '../../core/ledger/index.ts'
 import type { ReadAt, Standing } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { existing, type Reader, readBallot, readTransaction, requireUuid } from '../reads.ts'

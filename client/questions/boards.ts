@@ -4,7 +4,7 @@ import {
   decodeSummaryProof,
   verifyBoardGrowth,
   verifySummary,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { encodeGrowthRequest, encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { askProved, existing, type Reader, requireUuid } from '../reads.ts'

@@ -1,12 +1,12 @@
 /** Lists the elections of a network, and waits for an election. */
-import { toHex } from '../../base/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import {
   type Ceremony,
   type ElectionRecord,
   type ElectionSummary,
   RELEASE,
   rulesOf,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { POLL_INTERVAL_MAX_MS, POLL_INTERVAL_MS } from '../limits.ts'

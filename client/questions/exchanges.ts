@@ -1,6 +1,6 @@
-/** Finds the exchanges of an election: certified, complete, and only those that count (`ledger/exchange.ts`). */
-import { type Exchange, exchangeIn, exchangeUuid } from '../../election/any/index.ts'
-import { countingExchanges, type ElectionDraft, isDraftedAfter } from '../../ledger/index.ts'
+/** Finds the exchanges of an election: certified, complete, and only those that count (`core/ledger/elections/exchange.ts`). */
+import { type Exchange, exchangeIn, exchangeUuid } from '../../core/election/any/index.ts'
+import { countingExchanges, type ElectionDraft, isDraftedAfter } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE, EXCHANGES_MAX } from '../limits.ts'
 import { type Reader, readElection } from '../reads.ts'

@@ -5,8 +5,8 @@
  * No proof says that an answer has all live elections, so the client joins the answers of two peers. Peers of earlier
  * releases refuse that question. Then the client reads the whole list once, and later only the pieces that it needs.
  */
-import { ok, type Refusal, type Result, refuse } from '../../base/index.ts'
-import { decodeSummaryProof, type ElectionSummary, LIVE_FROM, verifyListed } from '../../ledger/index.ts'
+import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { decodeSummaryProof, type ElectionSummary, LIVE_FROM, verifyListed } from '../../core/ledger/index.ts'
 import { encodeElectionsRequest } from '../../network/index.ts'
 import type { SignedHead } from '../light/block.ts'
 import {

@@ -2,7 +2,7 @@
  * Reads who holds the offices of the network: its validators, their decisions and open motions, and the genesis file with their amendments. The file
  * itself only names the founders.
  */
-import { equalBytes } from '../../base/index.ts'
+import { equalBytes } from '../../core/base/index.ts'
 import {
   amendedAt,
   decodeGovernanceProof,
@@ -13,7 +13,7 @@ import {
   type Party,
   verifyGovernance,
   verifyValidators,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { askProved, type Reader } from '../reads.ts'
 import type { CertifiedGenesis, CertifiedGovernance, CertifiedValidators } from '../types.ts'
 

@@ -1,6 +1,6 @@
 /** Recomputes results on this device, from certified partial decryptions that are all verified: of an election, and of a poll over several electorates. */
-import { loadArithmetic } from '../../crypto/index.ts'
-import { addCounts, type Counts } from '../../election/index.ts'
+import { loadArithmetic } from '../../core/crypto/index.ts'
+import { addCounts, type Counts } from '../../core/election/index.ts'
 import {
   agreedTotals,
   canSharePoll,
@@ -12,7 +12,7 @@ import {
   recount,
   verifyPoll,
   votersOnPaper,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE } from '../limits.ts'

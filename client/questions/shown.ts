@@ -1,5 +1,5 @@
 /** The questions of an election as `psephos/client` shows them to programs. */
-import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../core/election/index.ts'
 import type { Question } from '../api.ts'
 
 /** Programs that know only ordinary questions see one that nobody can answer: min is above max. */

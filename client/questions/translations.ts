@@ -2,7 +2,7 @@
  * Translations of an election's texts. The last line of the election's description certifies their hash, so pages can refuse any other file. The file
  * itself lies beside the web pages, as `translations/HASH.json`. Pages always show the original, too, because it alone was decided.
  */
-import { fromUtf8, sha256Hex, utf8 } from '../../base/index.ts'
+import { fromUtf8, sha256Hex, utf8 } from '../../core/base/index.ts'
 
 /** For each language (BCP 47), translations by their original text. Texts without one, such as names, stay as they are. */
 export type Translations = Readonly<Record<string, Readonly<Record<string, string>>>>

@@ -1,6 +1,6 @@
 /** Finds the trustees that an election waits for after its closing, also while they open tickets. */
-import { exchangeUuid } from '../../election/any/index.ts'
-import { type ElectionRecord, type MissingDecryptions, missingDecryptions } from '../../ledger/index.ts'
+import { exchangeUuid } from '../../core/election/any/index.ts'
+import { type ElectionRecord, type MissingDecryptions, missingDecryptions } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { type Reader, readElection } from '../reads.ts'
 import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '../types.ts'

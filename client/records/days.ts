@@ -6,7 +6,7 @@
  * Nobody signs such a list. The client finds the last ballot before each midnight in certified blocks. The certified position of this ballot on the
  * board says how many ballots came before it.
  */
-import { decodeTransaction, isEncodedBallot, transactionId } from '../../ledger/index.ts'
+import { decodeTransaction, isEncodedBallot, transactionId } from '../../core/ledger/index.ts'
 import { MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
 import { readOldBlocks, type VerifiedBlock } from '../blocks.ts'
 import { DAY_BALLOTS_MIN, DAY_ROWS_MAX, QUIET_BLOCKS_MAX } from '../limits.ts'

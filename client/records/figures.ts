@@ -1,6 +1,6 @@
 /** The figures of elections: votes, voters and ballots, electronic and on paper. Reports and web pages show them. */
-import type { AnyResult } from '../../election/any/index.ts'
-import { type AnyQuestion, addCounts, type Counts, isNumbers } from '../../election/index.ts'
+import type { AnyResult } from '../../core/election/any/index.ts'
+import { type AnyQuestion, addCounts, type Counts, isNumbers } from '../../core/election/index.ts'
 import {
   agreedTotals,
   type ElectionRecord,
@@ -8,7 +8,7 @@ import {
   resultOf,
   undecidedStrikes,
   votersOnPaper,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { Numbers } from '../counting/counted.ts'
 import type { CertifiedPoll } from '../types.ts'
 

@@ -5,7 +5,7 @@
  * that were replaced before a roll was accepted, paper totals that their registrar has corrected, and key shares of an
  * attempt that a complaint ended.
  */
-import { assert, toHex } from '../../base/index.ts'
+import { assert, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
   type Ceremony,
@@ -16,7 +16,7 @@ import {
   type ElectionRecord,
   type Party,
   placeOfOwner,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { CertifiedElection } from '../types.ts'
 import { counted } from './acts.ts'
 import { workParts } from './mixing.ts'

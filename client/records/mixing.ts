@@ -1,10 +1,10 @@
 /**
- * The acts of a mixnet (`ledger/mixing.ts`). What a trustee publishes can need several transactions, which are one act for people. The certified record says what each
+ * The acts of a mixnet (`core/ledger/mixing/mixing.ts`). What a trustee publishes can need several transactions, which are one act for people. The certified record says what each
  * of them was: an accepted shuffle, an accepted decryption, or work that does not count.
  */
-import { toHex } from '../../base/index.ts'
-import { decryptionBytes, shuffleBytes } from '../../election/any/index.ts'
-import { choiceCount, isNumbers } from '../../election/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { decryptionBytes, shuffleBytes } from '../../core/election/any/index.ts'
+import { choiceCount, isNumbers } from '../../core/election/index.ts'
 import {
   allTrustees,
   type ElectionDraft,
@@ -12,7 +12,7 @@ import {
   MAX_MIXING_PART_BYTES,
   type Mixing,
   placeOfOwner,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import type { Act } from './types.ts'
 

@@ -2,7 +2,7 @@
  * Finds motions by the first digits of their ids, also those that the state has dropped. Peers name the
  * blocks, and the blocks are certified. So one honest peer reveals a motion, and no peer can make one up.
  */
-import { decodeTransaction, isEncodedBallot, transactionId } from '../../ledger/index.ts'
+import { decodeTransaction, isEncodedBallot, transactionId } from '../../core/ledger/index.ts'
 import { idSubject } from '../../network/index.ts'
 import { readOldBlocks } from '../blocks.ts'
 import { errorOf } from '../error.ts'

@@ -1,17 +1,17 @@
 /**
- * Verifies the batches of tickets that trustees have opened to strike off voters who voted on paper (`ledger/ticket-batches.ts`). Nothing rests on the validators:
+ * Verifies the batches of tickets that trustees have opened to strike off voters who voted on paper (`core/ledger/tickets/ticket-batches.ts`). Nothing rests on the validators:
  * enough registrars have signed for each ticket, its owner for its ballot, and the trustees for each shuffle and decryption.
  */
-import { fromHex, toHex } from '../../base/index.ts'
-import { groupOf, isReserveOf } from '../../election/any/index.ts'
-import type { AnyBallot } from '../../election/index.ts'
+import { fromHex, toHex } from '../../core/base/index.ts'
+import { groupOf, isReserveOf } from '../../core/election/any/index.ts'
+import type { AnyBallot } from '../../core/election/index.ts'
 import {
   provenCiphertexts,
   provenCredentials,
   strikesWeight,
   type Transaction,
   type TransactionOf,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { readCounting, readVoter } from '../questions/ballots.ts'
 import { type CertifiedExchange, readExchanges } from '../questions/exchanges.ts'

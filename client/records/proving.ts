@@ -1,6 +1,6 @@
 /** Certified blocks as proofs: that a block contained something, or that a time had come. */
-import { equalBytes, ok } from '../../base/index.ts'
-import { validatorsRoot } from '../../ledger/index.ts'
+import { equalBytes, ok } from '../../core/base/index.ts'
+import { validatorsRoot } from '../../core/ledger/index.ts'
 import { certifiedHead, type SignedHead } from '../light/block.ts'
 import { lightBlocksOf, lightQuestion } from '../light/climb.ts'
 import type { Question } from '../peers.ts'

@@ -3,14 +3,14 @@
  * peer's word. So the client asks two peers, and each can add what the other leaves out. The content of a block is certified. The certified record of
  * the election shows whether an act is missing (`missing.ts`).
  */
-import { equalBytes, refuse, toHex } from '../../base/index.ts'
+import { equalBytes, refuse, toHex } from '../../core/base/index.ts'
 import {
   type Conviction,
   decodeTransaction,
   isEncodedBallot,
   type Transaction,
   transactionId,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import {
   type BlocksRequest,
   decodeHeights,

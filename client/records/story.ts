@@ -1,11 +1,11 @@
 /**
  * Adds the events that follow from acts by the ledger's rules: the key is made, the roll is accepted, the election is frozen, opened, closed, tallied
  * or abandoned, or a trustee is left out. Nobody signs these events, and no transaction contains them. The certified record says that they happened.
- * The rules of `ledger/` say when: with the last act that they required, or with the first block of a certain time.
+ * The rules of `core/ledger/` say when: with the last act that they required, or with the first block of a certain time.
  */
-import { assert, toHex } from '../../base/index.ts'
-import { exchangeIn } from '../../election/any/index.ts'
-import { allTrustees, type CeremonyFault, faultText, placeOfOwner } from '../../ledger/index.ts'
+import { assert, toHex } from '../../core/base/index.ts'
+import { exchangeIn } from '../../core/election/any/index.ts'
+import { allTrustees, type CeremonyFault, faultText, placeOfOwner } from '../../core/ledger/index.ts'
 import type { CertifiedElection } from '../types.ts'
 import { counted, inAttempt } from './acts.ts'
 import { accuserOf } from './missing.ts'

@@ -3,7 +3,7 @@
  * show`, `election result` and the demo use it. The rules themselves are in the ledger.
  */
 
-import { listText, toHex } from '../../base/index.ts'
+import { listText, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
   awaitedPlaces,
@@ -18,7 +18,7 @@ import {
   ownerOf,
   placeOfOwner,
   stepText,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { keyHolder, type Offices } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
 import { isoTime } from '../time.ts'

@@ -1,5 +1,5 @@
 /** The types of an election's records. */
-import type { Transaction } from '../../ledger/index.ts'
+import type { Transaction } from '../../core/ledger/index.ts'
 import type { CertifiedHead } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../types.ts'

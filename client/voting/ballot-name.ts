@@ -4,8 +4,8 @@
  *
  * `psephos:ballot/1/NETWORK/UUID/TRACKER`: 1 is the version; network id and tracker are base64url without padding (RFC 4648, section 5).
  */
-import { fromBase64, ok, type Refusal, type Result, refuse, toBase64 } from '../../base/index.ts'
-import { isUuid } from '../../election/index.ts'
+import { fromBase64, ok, type Refusal, type Result, refuse, toBase64 } from '../../core/base/index.ts'
+import { isUuid } from '../../core/election/index.ts'
 
 /** What identifies a ballot among all networks. */
 export interface BallotName {

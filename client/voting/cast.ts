@@ -3,9 +3,9 @@
  * it. If that does not happen in time, the client tells the voter which peers accepted the ballot (T27), and keeps it. It signs the next ballot only
  * when this one is final (`kept.ts`).
  */
-import type { Random } from '../../crypto/index.ts'
-import { type AnyBallot, ballotId, tracker } from '../../election/index.ts'
-import { type BallotQuestion, encodeTransaction } from '../../ledger/index.ts'
+import type { Random } from '../../core/crypto/index.ts'
+import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
+import { type BallotQuestion, encodeTransaction } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import type { CastBallot, CastOptions } from '../api.ts'
 import { PsephosError } from '../error.ts'

@@ -1,5 +1,5 @@
 /**
- * Challenges: a ballot that is opened instead of cast, as a JSON file for another device (T39). `election/opening.ts` explains the idea and the
+ * Challenges: a ballot that is opened instead of cast, as a JSON file for another device (T39). `core/election/opening.ts` explains the idea and the
  * content of an opening. The file contains no signature and nothing of the private credential, so nobody can cast a ballot from it. It does reveal
  * the choice and the public credential.
  *
@@ -7,7 +7,7 @@
  * (base64), ballot (its JSON without a signature), and the keys of certified-part.ts, which prove the election's hash and that the credential is on
  * its roll. The file is one line of canonical JSON. Line ends around it may have changed when it was copied.
  */
-import { equalBytes, ok, type Result, refuse, toBase64, toHex } from '../../base/index.ts'
+import { equalBytes, ok, type Result, refuse, toBase64, toHex } from '../../core/base/index.ts'
 import {
   type AnyElection,
   anyBallotCommitment,
@@ -26,7 +26,7 @@ import {
   type UnsignedAnyBallot,
   unsignedAnyBallotJson,
   verifyOpening,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { CHALLENGE_CHARACTERS_MAX, CHALLENGE_LIST_MAX } from '../limits.ts'
 import { chosenIn } from '../questions/chosen.ts'
 import { uncountableIn } from '../questions/method.ts'

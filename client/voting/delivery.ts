@@ -3,7 +3,7 @@
  * missing credential and a vote on paper count only if certified state shows them. Any other reason counts if most
  * peers give it, and no peer is busy or has taken the ballot.
  */
-import { type BallotQuestion, countingIn } from '../../ledger/index.ts'
+import { type BallotQuestion, countingIn } from '../../core/ledger/index.ts'
 import type { OfferedTransaction, SubmitOutcome } from '../../network/index.ts'
 import type { CastProgress } from '../api.ts'
 import { PsephosError } from '../error.ts'

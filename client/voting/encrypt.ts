@@ -2,19 +2,19 @@
  * Encrypts the answers of a voter. Only ballots whose questions are all ordinary have an accelerator, with which nodes verify them faster.
  *
  * The length of a ballot does not depend on the answers: points have one length, and that of a scalar in decimal varies at random. What remains: the time
- * to find the point for a ranking or grades depends on them (`election/any/numbers.ts`), by microseconds on the kernel, and by milliseconds in a page that could not
+ * to find the point for a ranking or grades depends on them (`core/election/any/numbers.ts`), by microseconds on the kernel, and by milliseconds in a page that could not
  * load it. Who sees when a device sends its ballot could measure that, if the voter casts it without a pause.
  */
-import type { Refusal, Result } from '../../base/index.ts'
-import type { Random } from '../../crypto/index.ts'
-import { encryptAnyBallot, signAnyBallot } from '../../election/any/index.ts'
+import type { Refusal, Result } from '../../core/base/index.ts'
+import type { Random } from '../../core/crypto/index.ts'
+import { encryptAnyBallot, signAnyBallot } from '../../core/election/any/index.ts'
 import {
   type AnyElection,
   encryptBallot,
   isHomomorphic,
   signBallot,
   type UnsignedAnyBallot,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { PsephosError } from '../error.ts'
 import { uncountableIn } from '../questions/method.ts'
 import type { SignedBallot } from './cast.ts'

@@ -6,9 +6,9 @@
  *
  * A kept ballot contains only what the board shows: no readable choice, and nothing of the private credential.
  */
-import { bigEndian, concat, fromUtf8, toBigEndian, toHex, utf8 } from '../../base/index.ts'
-import { type AnyBallot, ballotId } from '../../election/index.ts'
-import { decodeTransaction, encodeTransaction } from '../../ledger/index.ts'
+import { bigEndian, concat, fromUtf8, toBigEndian, toHex, utf8 } from '../../core/base/index.ts'
+import { type AnyBallot, ballotId } from '../../core/election/index.ts'
+import { decodeTransaction, encodeTransaction } from '../../core/ledger/index.ts'
 import type { Database } from '../../storage/index.ts'
 import { KEPT_BALLOTS_MAX } from '../limits.ts'
 

@@ -2,8 +2,8 @@
  * The link in the QR code of a voter's letter, which opens the voters' page with the voting code: `https://vote.example.org/#ELECTION/CODE`. ELECTION is the uuid, and
  * CODE the private credential as the letter prints it. Browsers do not send what follows `#` to the server. The page takes it out of the address bar and the history at once.
  */
-import { assert, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
-import { isCredential, isUuid, parseCredential } from '../../election/index.ts'
+import { assert, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { isCredential, isUuid, parseCredential } from '../../core/election/index.ts'
 import { withoutBlanks } from './ballot-name.ts'
 
 /** What a letter's link says. */

@@ -5,7 +5,7 @@
  * after it has committed to what it encrypted.
  */
 
-import { assert, equalBytes, toBase64 } from '../../base/index.ts'
+import { assert, equalBytes, toBase64 } from '../../core/base/index.ts'
 import {
   type AnyElection,
   anyBallotCommitment,
@@ -13,8 +13,8 @@ import {
   parseCredential,
   publicCredential,
   recorded,
-} from '../../election/index.ts'
-import { countingIn, type ElectionRecord, electionOf } from '../../ledger/index.ts'
+} from '../../core/election/index.ts'
+import { countingIn, type ElectionRecord, electionOf } from '../../core/ledger/index.ts'
 import type { CastBallot, CastOptions, PreparedBallot } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import { CAST_TIMEOUT_MS, SUBMIT_PEERS_MAX } from '../limits.ts'

@@ -6,7 +6,7 @@
  * keys of certified-part.ts. Hashes and keys are hexadecimal, except the tracker (base64, as Belenios writes it). Every byte of a receipt is
  * verified. Its text contains no blanks, so blanks and line ends that were added when it was copied are ignored.
  */
-import { equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
+import { equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
   base64HashShape,
   decodeJson,
@@ -15,8 +15,8 @@ import {
   objectShape,
   textShape,
   tracker,
-} from '../../election/index.ts'
-import { MAX_UUID_LENGTH } from '../../ledger/index.ts'
+} from '../../core/election/index.ts'
+import { MAX_UUID_LENGTH } from '../../core/ledger/index.ts'
 import type { Way } from '../light/way.ts'
 import { RECEIPT_CHARACTERS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../reads.ts'

@@ -2,8 +2,8 @@
  * Submits transactions to several peers, so that no single peer can suppress them (T27). A peer's answer is only its own word; the client reads back
  * with proofs whether something is final.
  */
-import { refuse } from '../../base/index.ts'
-import { encodeTransaction, type Transaction } from '../../ledger/index.ts'
+import { refuse } from '../../core/base/index.ts'
+import { encodeTransaction, type Transaction } from '../../core/ledger/index.ts'
 import {
   decodeOutcomes,
   encodeTransactionBatch,

@@ -1,7 +1,8 @@
 /** The node's side of requests over HTTP: which protocols browsers may use, and the body of an answer. */
-import { answerFrames, END, inTurns } from '../answers.ts'
+
 import { createDeadline } from '../deadline.ts'
 import { PROTOCOL_LIMITS } from '../protocols.ts'
+import { answerFrames, END, inTurns } from '../requests/answers.ts'
 import type { Protocol, RequestHandler, Transport } from '../types.ts'
 import { PREFIX_BYTES, withLengths } from './frames.ts'
 

@@ -1,7 +1,7 @@
 /**
  * The body of a response over HTTP. It has the frames of `answers.ts`, each after its length (4 bytes, big-endian), so a client sees whether an answer is complete.
  */
-import { concat, concatAll } from '../../base/index.ts'
+import { concat, concatAll } from '../../core/base/index.ts'
 import { NetworkError } from '../types.ts'
 
 /** Bytes of the length before a frame. */

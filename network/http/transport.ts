@@ -2,10 +2,11 @@
  * The transport of a client that asks nodes over HTTP: for web pages, where it needs neither libp2p nor a connection of its own. A peer's name is its base
  * address. TLS protects the questions; the answers have their own proofs. The client serves nothing and takes no part in gossip.
  */
-import { maxFrameBytes, readAnswer } from '../answers.ts'
+
 import { abortedBy, createDeadline, type Deadline } from '../deadline.ts'
 import { webPath } from '../names.ts'
 import { PROTOCOL_LIMITS } from '../protocols.ts'
+import { maxFrameBytes, readAnswer } from '../requests/answers.ts'
 import { NetworkError, type Protocol, type Transport } from '../types.ts'
 import { framesIn } from './frames.ts'
 import { type Fetch, post, webAddress } from './question.ts'

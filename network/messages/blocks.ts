@@ -1,5 +1,5 @@
 /** Messages for agreement, synchronisation and light clients. */
-import * as ssz from '../../base/ssz/index.ts'
+import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { type Message, message } from './message.ts'
 

@@ -1,6 +1,6 @@
 /** Clients' questions about elections, and the certified answers. */
-import { assert, fromHex, toHex } from '../../base/index.ts'
-import * as ssz from '../../base/ssz/index.ts'
+import { assert, fromHex, toHex } from '../../core/base/index.ts'
+import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { type Message, message } from './message.ts'
 

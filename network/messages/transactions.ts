@@ -1,6 +1,6 @@
 /** Messages for transactions on their way into a block: batches (gossip `transactions`, request `submit`), outcomes, and requests by id. */
-import { ok, remembered, utf8 } from '../../base/index.ts'
-import * as ssz from '../../base/ssz/index.ts'
+import { ok, remembered, utf8 } from '../../core/base/index.ts'
+import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { batchParts, type OfferedTransaction } from './batch-parts.ts'
 import { type Message, message } from './message.ts'

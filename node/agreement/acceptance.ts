@@ -1,10 +1,10 @@
 /**
- * Accepts the seat that the other validators have decided to give this validator (ledger/acceptance.ts), without an operator. As soon as the node has caught
+ * Accepts the seat that the other validators have decided to give this validator (core/ledger/governance/acceptance.ts), without an operator. As soon as the node has caught
  * up, it submits an acceptance transaction. It submits it again after each block until the transaction is final.
  */
-import { toHex } from '../../base/index.ts'
-import { publicKeyOf } from '../../crypto/index.ts'
-import { awaitedSeat, encodeTransaction, SETTLED_AHEAD, signTransaction } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { publicKeyOf } from '../../core/crypto/index.ts'
+import { awaitedSeat, encodeTransaction, SETTLED_AHEAD, signTransaction } from '../../core/ledger/index.ts'
 import type { SubmitterDependencies } from './evidence.ts'
 
 export class SeatAcceptance {

@@ -4,10 +4,11 @@
  * `runner.ts` goes from height to height, and `height-run.ts` runs one height: it feeds the core (`consensus/`), writes the journal, and has votes signed
  * (`vote-signer.ts`). This file judges the messages of peers before they reach the core, and watches over the use of this validator's key.
  */
-import { ok, RecentMap } from '../../base/index.ts'
+
 import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
 import { authenticate, decodeMessage, isFlawed } from '../../consensus/index.ts'
-import { sha256Hex } from '../../crypto/index.ts'
+import { ok, RecentMap } from '../../core/base/index.ts'
+import { sha256Hex } from '../../core/crypto/index.ts'
 import {
   beleniosElection,
   type Decoded,
@@ -15,7 +16,7 @@ import {
   type FindBelenios,
   type ReferringBlock,
   type WholeBlock,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { decodeEnvelope, type PeerName, type Transport, type Verdict } from '../../network/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import type { Committed } from '../chain/chain.ts'

@@ -11,9 +11,9 @@
  * they have their own places, do not join a stranger's fetch, and are not asked on a stranger's behalf.
  */
 import { setMaxListeners } from 'node:events'
-import { fromHex, RecentMap } from '../../base/index.ts'
-import type { Decoded, FindBelenios, ReferringBlock, WholeBlock } from '../../ledger/index.ts'
-import { decodeSparingWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../ledger/index.ts'
+import { fromHex, RecentMap } from '../../core/base/index.ts'
+import type { Decoded, FindBelenios, ReferringBlock, WholeBlock } from '../../core/ledger/index.ts'
+import { decodeSparingWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../core/ledger/index.ts'
 import { NetworkError, type PeerName } from '../../network/index.ts'
 import type { CommonParts } from '../chain/chain.ts'
 import { sleep } from '../clock.ts'

@@ -1,7 +1,8 @@
 /** Cheap checks of the block that travels with a consensus message. None of them decodes or hashes a transaction. */
-import { toHex } from '../../base/index.ts'
+
 import type { Message } from '../../consensus/index.ts'
-import { blockId, decodeBlock, decodeHeaderOf, type ReferringBlock } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { blockId, decodeBlock, decodeHeaderOf, type ReferringBlock } from '../../core/ledger/index.ts'
 import { attachedBlockId } from './consensus-message.ts'
 
 const ID_BYTES = 32

@@ -2,9 +2,10 @@
  * Judges the time of a proposed block by this validator's clock, before the block is prepared: rules [T1] to [T4] of consensus/README.md.
  * They follow CometBFT's proposer-based timestamps (spec/consensus/proposer-based-timestamp).
  */
-import { RecentMap } from '../../base/index.ts'
+
 import { type BlockId, maxFaulty } from '../../consensus/index.ts'
-import { electionCeremony, liveElections, type State, type WholeBlock } from '../../ledger/index.ts'
+import { RecentMap } from '../../core/base/index.ts'
+import { electionCeremony, liveElections, type State, type WholeBlock } from '../../core/ledger/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import { type Clock, sleep } from '../clock.ts'
 import {

@@ -3,10 +3,16 @@
  * transaction, one for each validator. The transaction waits in the pool and is gossiped like any other. Every node that saw the equivocation does this,
  * observers too. If the pool refuses or loses the transaction, the node offers it again after each block until the validator is convicted.
  */
-import { compareBytes, equalBytes, toHex } from '../../base/index.ts'
+
 import { type Evidence, type Signed, statementBytes, type ValidatorSet } from '../../consensus/index.ts'
-import type { Conviction, SignedContent, TransactionOf } from '../../ledger/index.ts'
-import { convictions, encodeTransaction, genesisAt, STATEMENT_CONTENT_BYTES } from '../../ledger/index.ts'
+import { compareBytes, equalBytes, toHex } from '../../core/base/index.ts'
+import type { Conviction, SignedContent, TransactionOf } from '../../core/ledger/index.ts'
+import {
+  convictions,
+  encodeTransaction,
+  genesisAt,
+  STATEMENT_CONTENT_BYTES,
+} from '../../core/ledger/index.ts'
 import type { Committed, CommonParts } from '../chain/chain.ts'
 import type { Pool } from '../pool/pool.ts'
 import type { AgreementOptions } from './validator-sets.ts'

@@ -1,6 +1,6 @@
 /** What peers have sent for blocks that are still incomplete, and the limits on it. */
-import { RecentMap } from '../../base/index.ts'
-import { type Decoded, MAX_BLOCK_BYTES } from '../../ledger/index.ts'
+import { RecentMap } from '../../core/base/index.ts'
+import { type Decoded, MAX_BLOCK_BYTES } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { MAX_PARTIAL_BLOCKS_PER_PEER, MAX_PARTIAL_KEPT_PEERS, MAX_PARTIAL_STRANGERS } from '../limits.ts'
 

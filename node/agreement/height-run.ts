@@ -8,7 +8,7 @@
  *
  * An input that leaves the state unchanged and has no effects is not journalled, because stepping through it again would do nothing either.
  */
-import { assert, RecentMap, type Refusal, toHex } from '../../base/index.ts'
+
 import {
   type AuthenticMessage,
   type BlockId,
@@ -29,7 +29,8 @@ import {
   step,
   wasPrepared,
 } from '../../consensus/index.ts'
-import { type Decoded, decodeWholeBlock, transactionIn, type WholeBlock } from '../../ledger/index.ts'
+import { assert, RecentMap, type Refusal, toHex } from '../../core/base/index.ts'
+import { type Decoded, decodeWholeBlock, transactionIn, type WholeBlock } from '../../core/ledger/index.ts'
 import type { Journal } from '../../storage/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import { divergence } from '../chain/divergence.ts'

@@ -1,6 +1,6 @@
 /** Keeps consensus messages for heights that this node has not reached yet. Each validator has its own limit, so that none can take the space of another. */
 import type { AuthenticMessage } from '../../consensus/index.ts'
-import type { WholeBlock } from '../../ledger/index.ts'
+import type { WholeBlock } from '../../core/ledger/index.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_INBOX_BYTES_PER_VALIDATOR, MAX_INBOX_PER_VALIDATOR } from '../limits.ts'
 import { statementKey } from './consensus-message.ts'
 

@@ -4,9 +4,18 @@
  */
 import type { ValueOf } from '@chainsafe/ssz'
 import { BooleanType, ByteListType, ContainerType, OptionalType, UintNumberType } from '@chainsafe/ssz'
-import { equalBytes, fromHex, ok, type Refusal, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
-import { codec } from '../../base/ssz/index.ts'
 import { type AuthenticMessage, decodeMessage, encodeMessage, type Input } from '../../consensus/index.ts'
+import {
+  equalBytes,
+  fromHex,
+  ok,
+  type Refusal,
+  type Result,
+  refuse,
+  toHex,
+  utf8,
+} from '../../core/base/index.ts'
+import { codec } from '../../core/base/ssz/index.ts'
 import { MAX_JOURNAL_RECORD_BYTES } from '../../storage/index.ts'
 
 /** An input, and the encoded block if this is the first record about it. */

@@ -5,9 +5,10 @@
  * statements come from consensus messages, also from those that other messages carry, and from certificates. They are not stored. After a restart, the
  * journal and the certificates of the last blocks provide the relevant ones.
  */
-import { toHex } from '../../base/index.ts'
+
 import type { AuthenticMessage, Signed, StatementKind } from '../../consensus/index.ts'
 import { decodeCertificate, signaturesOf } from '../../consensus/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import { type ChainStore, compareSlots, type Journal } from '../../storage/index.ts'
 import type { Clock } from '../clock.ts'
 import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from '../limits.ts'

@@ -8,10 +8,11 @@
  *
  * If two copies start at the same moment, they may equivocate before they hear of each other. Only an operator can prevent that.
  */
-import { RecentMap } from '../../base/index.ts'
+
 import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
 import { decodeSigned, MAX_ROUND, statementBytes } from '../../consensus/index.ts'
-import { verifySignature } from '../../crypto/index.ts'
+import { RecentMap } from '../../core/base/index.ts'
+import { verifySignature } from '../../core/crypto/index.ts'
 import { encodeStatementRequest, NetworkError, type PeerName, type Transport } from '../../network/index.ts'
 import { compareSlots, type LastSigned, type SigningSlot } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'

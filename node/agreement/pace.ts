@@ -6,7 +6,12 @@
  * for a large block, but most of the cost of a small one. So blocks are few and large under load, and a single ballot does not wait. All validators have the
  * same last block, so they begin at about the same time.
  */
-import { type ElectionRecord, liveElections, MAX_BLOCK_BYTES, type Parameters } from '../../ledger/index.ts'
+import {
+  type ElectionRecord,
+  liveElections,
+  MAX_BLOCK_BYTES,
+  type Parameters,
+} from '../../core/ledger/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
 import {

@@ -2,8 +2,9 @@
  * Limits the consensus messages of each peer. A validator's own votes have a second budget at its own peer id,
  * so that nothing that others make it forward can crowd them out.
  */
-import { Budget, toHex } from '../../base/index.ts'
+
 import { decodeMessage } from '../../consensus/index.ts'
+import { Budget, toHex } from '../../core/base/index.ts'
 import { decodeEnvelope, type PeerName } from '../../network/index.ts'
 import type { Clock } from '../clock.ts'
 import { MAX_PEER_BUDGETS, PEER_MESSAGES_BURST, PEER_MESSAGES_PER_SECOND } from '../limits.ts'

@@ -2,10 +2,11 @@
  * Runs agreement, one height after the other and one input after the other. It begins a height only at the head of the
  * chain, sends messages only while sync allows it, and recovers an interrupted height from the journal.
  */
-import { assert } from '../../base/index.ts'
+
 import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
 import { MAX_HEIGHT } from '../../consensus/index.ts'
-import type { Decoded, WholeBlock } from '../../ledger/index.ts'
+import { assert } from '../../core/base/index.ts'
+import type { Decoded, WholeBlock } from '../../core/ledger/index.ts'
 import { Turns } from '../../storage/index.ts'
 import type { Committed } from '../chain/chain.ts'
 import { demandKnownVersion } from '../chain/protocol-upgrade.ts'

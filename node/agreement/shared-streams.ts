@@ -3,7 +3,7 @@
  * exist, and the peer answers only a few requests at once. Its other streams stay free for its own blocks.
  * A sender has at most one of the shared streams at each peer, and senders take turns.
  */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../core/base/index.ts'
 import { type PeerName, PROTOCOL_LIMITS } from '../../network/index.ts'
 
 const SHARED_STREAMS = 2

@@ -4,8 +4,9 @@
  * A stranger can send copies of an honest validator's messages, and vary their unsigned parts. So the limits count
  * statements, and a statement is charged for its processing only once.
  */
-import { Budget, RecentMap } from '../../base/index.ts'
+
 import { MAX_ROUNDS_AHEAD, type Signed } from '../../consensus/index.ts'
+import { Budget, RecentMap } from '../../core/base/index.ts'
 import type { Clock } from '../clock.ts'
 import {
   FAR_ROUND_INTERVAL_MS,

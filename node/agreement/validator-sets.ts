@@ -1,11 +1,12 @@
 /**
- * The validator set of each height, and this node's place in it. Sets change at heights that the validators decide on (ledger/amendments.ts). So every
+ * The validator set of each height, and this node's place in it. Sets change at heights that the validators decide on (core/ledger/governance/amendments.ts). So every
  * question here names a height, and a validator is identified by its key, never by its index.
  */
-import { equalBytes, toHex } from '../../base/index.ts'
+
 import type { Signed, ValidatorSet } from '../../consensus/index.ts'
-import type { Signer } from '../../crypto/index.ts'
-import { type Genesis, genesisAt, SETTLED_AHEAD, type State, validatorsAt } from '../../ledger/index.ts'
+import { equalBytes, toHex } from '../../core/base/index.ts'
+import type { Signer } from '../../core/crypto/index.ts'
+import { type Genesis, genesisAt, SETTLED_AHEAD, type State, validatorsAt } from '../../core/ledger/index.ts'
 
 export interface Self {
   readonly index: number

@@ -2,7 +2,7 @@
  * Signs and sends this validator's messages at one height. Each signature goes through the last-signed record. Messages are repeated while the height lasts,
  * because gossip loses messages and other validators may have been offline.
  */
-import { assert, present } from '../../base/index.ts'
+
 import type {
   AuthenticMessage,
   BlockId,
@@ -12,7 +12,8 @@ import type {
   ValidatorSet,
 } from '../../consensus/index.ts'
 import { authenticate, encodeMessage, statementBytes } from '../../consensus/index.ts'
-import { encodeReferring, type WholeBlock } from '../../ledger/index.ts'
+import { assert, present } from '../../core/base/index.ts'
+import { encodeReferring, type WholeBlock } from '../../core/ledger/index.ts'
 import { encodeEnvelope } from '../../network/index.ts'
 import type { LastSigned } from '../../storage/index.ts'
 import type { Clock, Timer } from '../clock.ts'

@@ -7,7 +7,7 @@
  */
 import { readdir, rm } from 'node:fs/promises'
 import { isAbsolute, join, relative, resolve } from 'node:path'
-import { toHex } from '../../base/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import { copyLevelDatabase, systemFiles } from '../../storage/index.ts'
 import { createDirectory } from '../file-system.ts'
 import {

@@ -15,7 +15,7 @@ import {
   type Result,
   refuse,
   utf8,
-} from '../../base/index.ts'
+} from '../../core/base/index.ts'
 import { NodeError } from '../error.ts'
 import { syncDirectory } from '../file-system.ts'
 import { BACKUP_MANIFEST } from '../home/home.ts'

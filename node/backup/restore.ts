@@ -5,7 +5,7 @@
  */
 import { open } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../base/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import { systemClock } from '../clock.ts'
 import { NodeError } from '../error.ts'
 import { createDirectory } from '../file-system.ts'

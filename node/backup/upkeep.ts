@@ -1,7 +1,7 @@
 /** `psephos db`: maintains the database of a home while no other process uses it. LevelDB's lock ensures this (`home-in-use`). */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { decodeHeaderOf, elections, loadStateFrom } from '../../ledger/index.ts'
+import { decodeHeaderOf, elections, loadStateFrom } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
   type Database,

@@ -1,7 +1,8 @@
 /** Checks and imports certified blocks from peers. */
-import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+
 import { type Certificate, decodeCertificate, verifyCertificate } from '../../consensus/index.ts'
-import type { BlockHeader, BlockRejection, ReferringBlock, WholeBlock } from '../../ledger/index.ts'
+import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import type { BlockHeader, BlockRejection, ReferringBlock, WholeBlock } from '../../core/ledger/index.ts'
 import {
   beleniosElection,
   blockId,
@@ -11,7 +12,7 @@ import {
   decodeSparingWithId,
   decodeWholeBlock,
   validatorsRoot,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { Logger } from '../log.ts'

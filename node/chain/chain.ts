@@ -2,10 +2,11 @@
  * The finalised chain: holds the state at its head, executes blocks on top of it (each block once), and commits each height in one durable batch. A commit is
  * never undone, because every committed block has a quorum's certificate.
  */
-import { assert, equalBytes, ok, RecentMap, type Result, refuse, toHex } from '../../base/index.ts'
+
 import type { Certificate } from '../../consensus/index.ts'
 import { encodeCertificate } from '../../consensus/index.ts'
-import type { AnyBallot } from '../../election/index.ts'
+import { assert, equalBytes, ok, RecentMap, type Result, refuse, toHex } from '../../core/base/index.ts'
+import type { AnyBallot } from '../../core/election/index.ts'
 import {
   type Block,
   type BlockHeader,
@@ -28,7 +29,7 @@ import {
   subjectsOf,
   transactionsRoot,
   type WholeBlock,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
 import { type ChainStore, Turns } from '../../storage/index.ts'
 import type { Clock } from '../clock.ts'

@@ -1,5 +1,5 @@
 /** Opens a chain that an older release may have stored. Converts it to the current layout first and logs the progress. */
-import { subjectsOfBlock } from '../../ledger/index.ts'
+import { subjectsOfBlock } from '../../core/ledger/index.ts'
 import { type ChainStore, type Database, openChainStore } from '../../storage/index.ts'
 import type { Clock } from '../clock.ts'
 import { PROGRESS_INTERVAL_MS } from '../limits.ts'

@@ -1,10 +1,10 @@
 /**
- * Protocol upgrades in a node. The chain says which version holds at which height (ledger/governance.ts), and each release knows some versions. If the next
+ * Protocol upgrades in a node. The chain says which version holds at which height (core/ledger/governance/governance.ts), and each release knows some versions. If the next
  * block has a version that this release does not know, the node stops before it executes, proposes or signs anything at that height. So two releases can never
  * disagree about a block. The log and `psephos status` announce this long before.
  */
-import type { Release, State } from '../../ledger/index.ts'
-import { governance, newestOf, protocolVersionAt, rulesOf } from '../../ledger/index.ts'
+import type { Release, State } from '../../core/ledger/index.ts'
+import { governance, newestOf, protocolVersionAt, rulesOf } from '../../core/ledger/index.ts'
 import { NodeError } from '../error.ts'
 import { PACE_BLOCKS } from '../limits.ts'
 import type { Logger } from '../log.ts'

@@ -5,8 +5,13 @@
  *
  * It has the lowest priority: it works only while the node has all proven blocks, and other ballots go first.
  */
-import { assert } from '../../base/index.ts'
-import { beleniosElection, decodeBlock, decodeSparingWithId, type FindBelenios } from '../../ledger/index.ts'
+import { assert } from '../../core/base/index.ts'
+import {
+  beleniosElection,
+  decodeBlock,
+  decodeSparingWithId,
+  type FindBelenios,
+} from '../../core/ledger/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { RECHECK_BALLOTS, RECHECK_BLOCKS, SYNC_PROGRESS_MS } from '../limits.ts'

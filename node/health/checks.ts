@@ -1,5 +1,5 @@
 /** Decides whether a node is ready. `warn`: the operator should act soon. `fail`: clients should use another node. */
-import { durationText } from '../../base/index.ts'
+import { durationText } from '../../core/base/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import {
   HEALTH_INTERVAL_MS,

@@ -1,6 +1,7 @@
 /** Records how the last heights went: how long each took, how many rounds it needed, and which validators delayed it. Logs the slow ones. */
-import { durationText, listText } from '../../base/index.ts'
+
 import { type HeightReport, maxFaulty, proposerOf, quorum } from '../../consensus/index.ts'
+import { durationText, listText } from '../../core/base/index.ts'
 import type { Agreement } from '../agreement/agreement.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { Committed } from '../chain/chain.ts'

@@ -2,9 +2,10 @@
  * Explains in words why a node waits, for `psephos status`, `psephos top`, `/consensus` and the log. The most important situation comes first. A node cannot
  * know whether a silent validator is down or only unreachable from here, so the texts allow for both.
  */
-import { durationText, listText } from '../../base/index.ts'
+
 import type { HeightReport } from '../../consensus/index.ts'
-import type { Parameters } from '../../ledger/index.ts'
+import { durationText, listText } from '../../core/base/index.ts'
+import type { Parameters } from '../../core/ledger/index.ts'
 import { MAX_CLOCK_LEAD_MS, SLOW_HEIGHT_MEMORY_MS, WAITING_AFTER_HEARTBEATS } from '../limits.ts'
 import { machineProblems, timeText } from './checks.ts'
 import { type PastHeight, slowHeightText } from './heights.ts'

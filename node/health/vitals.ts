@@ -2,9 +2,10 @@
  * The measurements for a node's health checks. No part of the node reports its own health, because a part that has stopped could not report that. A validator's
  * signed votes show that it takes part, whichever peer forwards them. If its node answers status requests but does not vote, it has another problem.
  */
-import { present, toHex } from '../../base/index.ts'
+
 import { maxFaulty, quorum, type StatementKind, timeoutMs } from '../../consensus/index.ts'
-import type { Genesis, Parameters } from '../../ledger/index.ts'
+import { present, toHex } from '../../core/base/index.ts'
+import type { Genesis, Parameters } from '../../core/ledger/index.ts'
 import type { PeerName, Transport } from '../../network/index.ts'
 import type { Agreement } from '../agreement/agreement.ts'
 import type { Chain } from '../chain/chain.ts'

@@ -22,8 +22,14 @@ import {
   toHex,
   unicodeJson,
   utf8,
-} from '../../base/index.ts'
-import { PUBLIC_KEY_BYTES, publicKeyOf, SIGNATURE_BYTES, sign, verifySignature } from '../../crypto/index.ts'
+} from '../../core/base/index.ts'
+import {
+  PUBLIC_KEY_BYTES,
+  publicKeyOf,
+  SIGNATURE_BYTES,
+  sign,
+  verifySignature,
+} from '../../core/crypto/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'

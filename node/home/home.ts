@@ -15,9 +15,9 @@
 
 import { mkdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fromUtf8, present, unicodeText, utf8 } from '../../base/index.ts'
-import { PRIVATE_KEY_BYTES, type Random } from '../../crypto/index.ts'
-import { type Genesis, networkIdOf, parseGenesis } from '../../ledger/index.ts'
+import { fromUtf8, present, unicodeText, utf8 } from '../../core/base/index.ts'
+import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
+import { type Genesis, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
 import { peerNameOf } from '../../network/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'

@@ -3,7 +3,7 @@
  * them. A file with errors changes nothing. Values that were set for this run only (`--log-level`, `--peer`) stay until the file's own value changes.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { reasonOf } from '../../base/index.ts'
+import { reasonOf } from '../../core/base/index.ts'
 import type { RootLogger } from '../log.ts'
 import { type Home, readSettings } from './home.ts'
 import { type NodeSettings, SETTING_NAMES } from './settings.ts'

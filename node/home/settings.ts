@@ -7,15 +7,8 @@ import { isIP } from 'node:net'
 import { availableParallelism } from 'node:os'
 import { isMap, isNode, isScalar, type Node, stringify } from 'yaml'
 import * as z from 'zod'
-import { present, unicodeText } from '../../base/index.ts'
+import { present, unicodeText } from '../../core/base/index.ts'
 import { listenSocket, peerAt, type Socket } from '../../network/multiaddrs.ts'
-import {
-  httpSockets,
-  PAGES_SETTINGS,
-  type PagesSettings,
-  pagesFaults,
-  parseHttpListen,
-} from '../../web/index.ts'
 import { NodeError } from '../error.ts'
 import {
   MAX_LISTEN_ADDRESSES,
@@ -26,6 +19,13 @@ import {
   MAX_VERIFIER_THREADS,
 } from '../limits.ts'
 import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../log-levels.ts'
+import {
+  httpSockets,
+  PAGES_SETTINGS,
+  type PagesSettings,
+  pagesFaults,
+  parseHttpListen,
+} from '../web/index.ts'
 import { type Fault, parseYaml } from './yaml-file.ts'
 
 /** The settings. The schema below describes each one, and what happens without an optional one. */

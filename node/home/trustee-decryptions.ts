@@ -19,8 +19,8 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { fromJson, toHex, utf8 } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { fromJson, toHex, utf8 } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
 import { type Files, memoryFiles, systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { MAX_DECRYPTIONS_BYTES, MAX_SHARED_RECORD_BYTES } from '../limits.ts'

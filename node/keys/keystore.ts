@@ -25,8 +25,8 @@ import {
   unicodeJson,
   unicodeText,
   utf8,
-} from '../../base/index.ts'
-import type { Random } from '../../crypto/index.ts'
+} from '../../core/base/index.ts'
+import type { Random } from '../../core/crypto/index.ts'
 import {
   MAX_KEY_FILE_BYTES,
   MAX_PASSPHRASE_LENGTH,

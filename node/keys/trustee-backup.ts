@@ -7,8 +7,8 @@
  */
 
 import * as z from 'zod'
-import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
-import { PUBLIC_KEY_BYTES, type Random } from '../../crypto/index.ts'
+import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { PUBLIC_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { isPartyName, trusteeCard } from '../home/card.ts'
 import {
   decodeFile,

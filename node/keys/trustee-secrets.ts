@@ -8,9 +8,9 @@
  * Earlier releases covered only the network, the uuid and the attempt. Their derivation (version 1) stays for the
  * elections whose keys were made with it.
  */
-import { concat, toHex } from '../../base/index.ts'
-import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf, sha256 } from '../../crypto/index.ts'
-import { trusteeSeedOf } from '../../election/index.ts'
+import { concat, toHex } from '../../core/base/index.ts'
+import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf, sha256 } from '../../core/crypto/index.ts'
+import { trusteeSeedOf } from '../../core/election/index.ts'
 
 /** The Ed25519 private key that signs the trustee's transactions. */
 export function trusteeSigningKey(seed: Uint8Array): Uint8Array {

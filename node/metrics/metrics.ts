@@ -5,7 +5,7 @@
 import { prometheusMetrics } from '@libp2p/prometheus-metrics'
 import { collectDefaultMetrics, Registry } from 'prom-client'
 import { MAX_HEIGHT } from '../../consensus/index.ts'
-import { elections } from '../../ledger/index.ts'
+import { elections } from '../../core/ledger/index.ts'
 import type { Libp2pOptions } from '../../network/index.ts'
 import type { Endpoint } from '../http/server.ts'
 import type { Meter } from '../meter.ts'

@@ -2,7 +2,7 @@
  * Metrics that are read from the node on request, one row each. A label has one value for each validator, phase, queue or health check, so there are few
  * values. No label names an election, a voter, a peer or a client (T38), and no metric concerns the options of an election (T36).
  */
-import type { ElectionRecord } from '../../ledger/index.ts'
+import type { ElectionRecord } from '../../core/ledger/index.ts'
 import type { Diagnostics } from '../diagnostics.ts'
 import type { Presence, Vitals } from '../health/vitals.ts'
 import type { QueueFill } from '../meter.ts'

@@ -2,7 +2,7 @@
  * Answers requests about elections. Each answer has a certified head, and proofs under it, so clients need not trust this node. The cost of an answer does
  * not depend on the rest of the state.
  */
-import type { Refusal, Result } from '../../base/index.ts'
+import type { Refusal, Result } from '../../core/base/index.ts'
 import {
   encodeBallotProof,
   encodeBoardGrowthProof,
@@ -18,7 +18,7 @@ import {
   proveListing,
   proveSummary,
   proveValidators,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { Protocol, Transport } from '../../network/index.ts'
 import {
   decodeBallotRequest,

@@ -3,14 +3,14 @@
  * previous one has been sent. So an archive needs the same memory for an election of any size, and costs nothing more when its reader disconnects or stops
  * reading.
  */
-import { archivePieces } from '../../election/index.ts'
+import { archivePieces } from '../../core/election/index.ts'
 import {
   archiveTimestamp,
   boardStream,
   electionRecord,
   encodeElectionProof,
   proveElection,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { decodeUuid, displace, type Holder, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Clock } from '../clock.ts'

@@ -3,7 +3,7 @@
  * `ignore` for all others (known, outdated, too early, no space).
  */
 import { proposerOf } from '../../consensus/index.ts'
-import { decodeHeaderOf, encodeReferring, type ReferringBlock } from '../../ledger/index.ts'
+import { decodeHeaderOf, encodeReferring, type ReferringBlock } from '../../core/ledger/index.ts'
 import type { GossipHandler, PeerName, Topic, Verdict } from '../../network/index.ts'
 import { decodeCertifiedBlock, decodeTransactionBatch, encodeCertifiedBlock } from '../../network/index.ts'
 import type { Agreement } from '../agreement/agreement.ts'

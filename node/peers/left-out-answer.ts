@@ -1,5 +1,5 @@
 /** Answers clients that ask for the ballots which a closed board has lost because their voters were struck off. */
-import { electionRecord, leftOutBallots } from '../../ledger/index.ts'
+import { electionRecord, leftOutBallots } from '../../core/ledger/index.ts'
 import { decodeLeftOutRequest, encodePlacedBallot, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'

@@ -2,8 +2,8 @@
  * Answers a light client: the last block of each validator set in the requested range, then the target block. The state says which heights those are. One
  * block is read for each chunk.
  */
-import { assert } from '../../base/index.ts'
-import { decodeHeaderOf, encodeHeader, setEnds, validatorsAt } from '../../ledger/index.ts'
+import { assert } from '../../core/base/index.ts'
+import { decodeHeaderOf, encodeHeader, setEnds, validatorsAt } from '../../core/ledger/index.ts'
 import type { LightRequest, SentLightBlock } from '../../network/index.ts'
 import { encodeLightBlock, MAX_LIGHT_BLOCKS, NetworkError } from '../../network/index.ts'
 import type { ChainStore } from '../../storage/index.ts'

@@ -1,7 +1,8 @@
 /** Answers requests of peers that follow the chain, and of clients. Requests about elections are answered in `answers.ts`. */
-import { toHex } from '../../base/index.ts'
+
 import { encodeSigned, reachedBytes } from '../../consensus/index.ts'
-import { subjectOf } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { subjectOf } from '../../core/ledger/index.ts'
 import {
   decodeActsRequest,
   decodeBlocksRequest,

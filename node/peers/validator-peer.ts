@@ -1,6 +1,6 @@
 /** Tells which peer is a validator's node. */
-import { remembered } from '../../base/index.ts'
-import type { GenesisValidator } from '../../ledger/index.ts'
+import { remembered } from '../../core/base/index.ts'
+import type { GenesisValidator } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
 

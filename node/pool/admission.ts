@@ -1,5 +1,5 @@
 /** The ledger's cheap checks, as the pool answers them. */
-import { checkTransaction, type Decoded, isOnBoard, type State } from '../../ledger/index.ts'
+import { checkTransaction, type Decoded, isOnBoard, type State } from '../../core/ledger/index.ts'
 import type { PoolOutcome } from './entry.ts'
 
 export const MINUTE_MS = 60_000

@@ -2,7 +2,7 @@
  * Chooses the pool's transactions for the next block. The shares (`shares.ts`) divide the block's bytes equally, and
  * what one leaves goes to the others. A transaction counts against its share even if the ledger then rejects it.
  */
-import { blockRoom, type State } from '../../ledger/index.ts'
+import { blockRoom, type State } from '../../core/ledger/index.ts'
 import type { PoolEntry } from './entry.ts'
 import type { PoolSpace } from './space.ts'
 

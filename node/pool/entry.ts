@@ -1,6 +1,6 @@
 /** The pool's entries, the outcomes of offered transactions, and which transactions share a limit. */
-import { toHex, unwrap } from '../../base/index.ts'
-import { EncodedBallot } from '../../election/index.ts'
+import { toHex, unwrap } from '../../core/base/index.ts'
+import { EncodedBallot } from '../../core/election/index.ts'
 import {
   type Decoded,
   decodeSparing,
@@ -9,7 +9,7 @@ import {
   type State,
   type Transaction,
   voterNumber,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 
 export interface PoolOutcome {
   /** `known`: the transaction waits in the pool or is final. `busy`: no space at the moment, try again. */

@@ -1,5 +1,5 @@
 /** A transaction on its way through the pool, and the outcomes that its senders get. */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../core/base/index.ts'
 import type { PoolEntry, PoolOutcome } from './entry.ts'
 import type { Link } from './line.ts'
 

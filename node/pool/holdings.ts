@@ -2,9 +2,9 @@
  * The transactions that the pool holds, from their arrival until a block takes them or makes them invalid.
  * `pool.ts` decides which ones arrive, and has them verified.
  */
-import { assert } from '../../base/index.ts'
-import type { Decoded, Rejection, Transaction } from '../../ledger/index.ts'
-import { electionRecord } from '../../ledger/index.ts'
+import { assert } from '../../core/base/index.ts'
+import type { Decoded, Rejection, Transaction } from '../../core/ledger/index.ts'
+import { electionRecord } from '../../core/ledger/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
 import { admissionOf, COME_LATER, EARLY } from './admission.ts'

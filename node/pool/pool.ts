@@ -3,9 +3,9 @@
  * peer's budget, and the ledger's cheap rules. Then it verifies proofs through a bounded queue (T10). The chain knows which transactions are verified, so that
  * gossip, proposal and execution together verify a ballot once.
  */
-import { assert, RecentMap } from '../../base/index.ts'
-import type { Decoded, FindBelenios, Rejection, Transaction } from '../../ledger/index.ts'
-import { beleniosElection, carried, decodeSparing } from '../../ledger/index.ts'
+import { assert, RecentMap } from '../../core/base/index.ts'
+import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/ledger/index.ts'
+import { beleniosElection, carried, decodeSparing } from '../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import {

@@ -2,7 +2,7 @@
  * How many transactions a peer may send. An honest peer forwards those of all parties, so one party can use up its
  * budget. Therefore a peer has a further small budget for each group (`space.ts`).
  */
-import { Budget } from '../../base/index.ts'
+import { Budget } from '../../core/base/index.ts'
 import type { Clock } from '../clock.ts'
 import { MAX_PEER_BUDGETS, PEER_TRANSACTIONS_BURST, PEER_TRANSACTIONS_PER_SECOND } from '../limits.ts'
 import type { Sender } from './arrivals.ts'

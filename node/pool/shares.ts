@@ -18,8 +18,8 @@
  * The group and the share that waited longest for a place in a block begin with one transaction of any size, so that
  * each gets a turn even if a block has no space for all.
  */
-import { assert, toHex } from '../../base/index.ts'
-import type { Transaction } from '../../ledger/index.ts'
+import { assert, toHex } from '../../core/base/index.ts'
+import type { Transaction } from '../../core/ledger/index.ts'
 import { ROOM_SHARE } from '../limits.ts'
 import type { PoolEntry } from './entry.ts'
 import { inFairOrder } from './fair-order.ts'

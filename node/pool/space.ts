@@ -11,8 +11,8 @@
  * Memory stays limited, because only the network's office holders have groups. A group exceeds its minimum by at most
  * one transaction, which may have any size.
  */
-import { assert } from '../../base/index.ts'
-import type { Transaction } from '../../ledger/index.ts'
+import { assert } from '../../core/base/index.ts'
+import type { Transaction } from '../../core/ledger/index.ts'
 import { MAX_VERIFIER_JOBS, VALIDATORS_RESERVE } from '../limits.ts'
 import { Arrivals, type Sender } from './arrivals.ts'
 import { isAboutValidators, type PoolEntry } from './entry.ts'

@@ -1,6 +1,6 @@
 /** The costly checks of new transactions: proofs and signatures. Ballots are verified in batches. */
-import { assert } from '../../base/index.ts'
-import type { BallotOutcome } from '../../election/index.ts'
+import { assert } from '../../core/base/index.ts'
+import type { BallotOutcome } from '../../core/election/index.ts'
 import {
   beleniosElection,
   checkTransaction,
@@ -8,7 +8,7 @@ import {
   protocolVersionAt,
   type TransactionKind,
   verifyTransaction,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
 import type { Chain, CommonParts } from '../chain/chain.ts'
 import { MAX_VERIFIER_BATCH } from '../limits.ts'

@@ -2,8 +2,9 @@
  * Checks whether a database has a complete finalised chain of this network: all heights exist, each block names its parent, a quorum signed the last block,
  * and the stored state has that block's state root. Blocks are not executed again, because the signed last block determines the ids of all others.
  */
-import { equalBytes, toHex } from '../../base/index.ts'
+
 import type { Trust } from '../../client/index.ts'
+import { equalBytes, toHex } from '../../core/base/index.ts'
 import {
   type Amended,
   amendmentsIn,
@@ -21,7 +22,7 @@ import {
   subjectsOf,
   validatorKeysOf,
   validatorsRoot,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { type ChainStore, type Database, openLevelDatabase, StorageError } from '../../storage/index.ts'
 import { type ImportOptions, proveBlock } from '../chain/block-import.ts'
 import { isWhole } from '../chain/chain.ts'

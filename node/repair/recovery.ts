@@ -22,7 +22,7 @@
  *   a block became final that no node has any more, one of them committed to it and reports it in its round changes.
  * - It votes at H + 1, above the last round in which any node has heard it.
  */
-import { listText, toHex } from '../../base/index.ts'
+
 import {
   decodeCertificate,
   MAX_ROUND,
@@ -32,8 +32,9 @@ import {
   verifyCertificate,
   verifyReached,
 } from '../../consensus/index.ts'
-import type { Random } from '../../crypto/index.ts'
-import type { Genesis } from '../../ledger/index.ts'
+import { listText, toHex } from '../../core/base/index.ts'
+import type { Random } from '../../core/crypto/index.ts'
+import type { Genesis } from '../../core/ledger/index.ts'
 import {
   decodeReached,
   encodeReachedRequest,

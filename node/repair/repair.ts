@@ -3,9 +3,10 @@
  * was signed. It works only while no daemon runs in the home. The database's lock ensures this. A database that cannot be opened has no lock, but a daemon
  * cannot start with it either.
  */
-import { assert } from '../../base/index.ts'
+
 import { quorum } from '../../consensus/index.ts'
-import { publicKeyOf } from '../../crypto/index.ts'
+import { assert } from '../../core/base/index.ts'
+import { publicKeyOf } from '../../core/crypto/index.ts'
 import {
   copyAside,
   type Database,

@@ -4,8 +4,8 @@
  * asks the other validators again.
  */
 import { rm } from 'node:fs/promises'
-import { assert, refuse, utf8 } from '../../base/index.ts'
 import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/index.ts'
+import { assert, refuse, utf8 } from '../../core/base/index.ts'
 import {
   compareSlots,
   type Journal,

@@ -1,5 +1,5 @@
 /** Determines the last statement that a validator may have signed: from its journal, or as a barrier above all statements. */
-import { assert, equalBytes } from '../../base/index.ts'
+
 import {
   createState,
   MAX_ROUND,
@@ -9,8 +9,9 @@ import {
   type ValidatorSet,
   verifySigned,
 } from '../../consensus/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import type { Genesis } from '../../ledger/index.ts'
+import { assert, equalBytes } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
+import type { Genesis } from '../../core/ledger/index.ts'
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
 import { slotOf } from '../agreement/consensus-message.ts'
 import { decodeRecord, isSilent } from '../agreement/journal-record.ts'

@@ -7,7 +7,7 @@
  * If another peer delivers a peer's range first, the slow peer is not asked for a while. In all cases another peer gets the range.
  * An answer ends with the first block after BLOCKS_TIMEOUT_MS, so that a slow peer cannot keep its range.
  */
-import { type Refusal, type Result, refuse } from '../../base/index.ts'
+import { type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import {
   decodeCertifiedBlock,

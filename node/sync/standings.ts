@@ -2,7 +2,7 @@
  * Remembers the height of each peer, and which peers not to ask for a while. A height is what the peer last claimed or showed. If it does not deliver the
  * blocks, the height is lowered, so that the node does not wait for a peer because of its claim alone.
  */
-import { RecentMap } from '../../base/index.ts'
+import { RecentMap } from '../../core/base/index.ts'
 import type { PeerName, Transport } from '../../network/index.ts'
 import type { Clock } from '../clock.ts'
 import { MAX_KNOWN_PEERS, STATUS_SILENCE_MS } from '../limits.ts'

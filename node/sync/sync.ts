@@ -12,8 +12,8 @@
  * validator votes whenever it has all proven blocks, even if it still counts as catching up.
  */
 import { setMaxListeners } from 'node:events'
-import { equalBytes } from '../../base/index.ts'
 import { quorum } from '../../consensus/index.ts'
+import { equalBytes } from '../../core/base/index.ts'
 import { decodeStatus, NetworkError, type PeerName } from '../../network/index.ts'
 import type { AgreementOptions } from '../agreement/validator-sets.ts'
 import type { CommonParts } from '../chain/chain.ts'

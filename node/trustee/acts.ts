@@ -3,9 +3,10 @@
  * restart, a transaction that is created again has the same keys, coefficients and shares (T23). Only the randomness of
  * its proofs is new. `answers.ts` and `gate.ts` decide whether a transaction may be sent.
  */
-import { assert, equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { modOrder, type Random } from '../../crypto/index.ts'
+import { assert, equalBytes, ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import { modOrder, type Random } from '../../core/crypto/index.ts'
 import {
   type CeremonyKeys,
   createCertificate,
@@ -27,7 +28,7 @@ import {
   polynomialAt,
   proveFactors,
   verifyPublicPolynomial,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import {
   allTrustees,
   certificateOf,
@@ -42,7 +43,7 @@ import {
   type TransactionOf,
   type Unsigned,
   verifyAuthor,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { trusteePublicKey, trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import type { Duty } from './duty.ts'
 import { type AttemptSecrets, attemptSecrets, commitmentOf } from './secrets.ts'

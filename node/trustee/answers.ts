@@ -10,9 +10,10 @@
  * counts. A dealing or complaint reveals these secrets, and the earlier release kept no record of its own. So the
  * trustee gives one only if its daemon has executed the chain, or if its operator allows it.
  */
-import { ok, RecentMap, type Result, reasonOf, refuse, toHex } from '../../base/index.ts'
+
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import type { ElectionRecord, Transaction } from '../../ledger/index.ts'
+import { ok, RecentMap, type Result, reasonOf, refuse, toHex } from '../../core/base/index.ts'
+import type { ElectionRecord, Transaction } from '../../core/ledger/index.ts'
 import type { Clock } from '../clock.ts'
 import type { CeremonyAnswers, Decryptions } from '../home/trustee-decryptions.ts'
 import { recordNumber, trusteePublicKey } from '../keys/trustee-secrets.ts'

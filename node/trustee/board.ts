@@ -1,7 +1,8 @@
 /** The port through which a trustee reads finalised data and submits transactions: from its daemon's chain, or from peers. */
-import { ok, refuse } from '../../base/index.ts'
+
 import type { CheckOptions, ElectionWithCeremony, TallyCheck } from '../../client/index.ts'
-import { exchangeUuid } from '../../election/any/index.ts'
+import { ok, refuse } from '../../core/base/index.ts'
+import { exchangeUuid } from '../../core/election/any/index.ts'
 import {
   decodeTransaction,
   type ElectionRecord,
@@ -12,13 +13,13 @@ import {
   rowsToShuffle,
   type TicketBatch,
   type Transaction,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../network/index.ts'
 import type { BallotArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Pool } from '../pool/pool.ts'
 
-/** A batch of tickets that trustees open (`ledger/ticket-batches.ts`): the certified records of the election and of the exchange. */
+/** A batch of tickets that trustees open (`core/ledger/tickets/ticket-batches.ts`): the certified records of the election and of the exchange. */
 export interface OpenBatch {
   readonly election: ElectionRecord
   readonly batch: TicketBatch

@@ -2,8 +2,8 @@
  * A duty can need a thousand transactions, and any peer can fail to send one. So the trustee keeps what an interrupted
  * attempt has read, and the next attempt at that duty reads only the rest.
  */
-import { toHex } from '../../base/index.ts'
-import type { Transaction } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import type { Transaction } from '../../core/ledger/index.ts'
 import type { Actor } from './acts.ts'
 
 export class Downloads {

@@ -7,7 +7,7 @@ import {
   ownerOf,
   type Publication,
   trusteePlace,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 
 export interface Duty {
   readonly kind: 'key' | 'certificate' | 'commitment' | 'dealing' | 'share' | 'shuffle' | 'decryption'

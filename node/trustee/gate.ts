@@ -13,11 +13,12 @@
  *
  * A trustee that waits logs the reason once.
  */
-import { assert, concat, concatAll, reasonOf, toHex } from '../../base/index.ts'
+
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { decodeTally, payloadHash, tallyJson } from '../../election/index.ts'
-import type { ElectionRecord, MixedRows } from '../../ledger/index.ts'
+import { assert, concat, concatAll, reasonOf, toHex } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
+import { decodeTally, payloadHash, tallyJson } from '../../core/election/index.ts'
+import type { ElectionRecord, MixedRows } from '../../core/ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import type {
   Decryption,

@@ -1,7 +1,7 @@
 /** A thread that does one piece of work in a mixnet and ends. */
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
-import { type MixJob, mix } from '../../ledger/index.ts'
+import { type MixJob, mix } from '../../core/ledger/index.ts'
 import { WORKER_NICENESS } from '../limits.ts'
 import { systemRandom } from '../random.ts'
 

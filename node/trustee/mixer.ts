@@ -3,10 +3,10 @@
  * order of the ballots, all randomness and the key.
  */
 import type { CheckShuffle } from '../../client/index.ts'
-import type { MixJob } from '../../ledger/index.ts'
+import type { MixJob } from '../../core/ledger/index.ts'
 import { startThread } from '../thread.ts'
 
-/** Does the work of `ledger/mix.ts`. Rejects if it fails or is aborted. */
+/** Does the work of `core/ledger/mixing/mix.ts`. Rejects if it fails or is aborted. */
 export type Mixer = (job: MixJob, signal: AbortSignal) => Promise<Uint8Array>
 
 export const mixOnThread: Mixer = async (job, signal) => {

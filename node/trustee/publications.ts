@@ -3,8 +3,9 @@
  * administrator, and kept only in memory. After a restart the trustee makes a new one and begins with its first part,
  * which the ledger allows.
  */
-import { assert, equalBytes, ok, type Result, reasonOf, toBigEndian } from '../../base/index.ts'
+
 import type { ElectionWithCeremony } from '../../client/index.ts'
+import { assert, equalBytes, ok, type Result, reasonOf, toBigEndian } from '../../core/base/index.ts'
 import {
   electionOf,
   type MixedRows,
@@ -14,7 +15,7 @@ import {
   splitProvedDecryption,
   type TransactionOf,
   type Unsigned,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { Clock } from '../clock.ts'
 import { TRUSTEE_RETRY_MS } from '../limits.ts'
 import type { Logger } from '../log.ts'

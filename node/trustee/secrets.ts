@@ -1,9 +1,15 @@
 /** Finds the secrets with which a trustee takes part in an attempt, and checks them against its finalised parts. */
-import { concat, equalBytes } from '../../base/index.ts'
+
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { encodePoint, GENERATOR, multiplySecret, POINT_BYTES } from '../../crypto/index.ts'
-import { type CeremonyKeys, ceremonyKeys, coefficientBytes, coefficientPoints } from '../../election/index.ts'
-import { commitmentTo } from '../../ledger/index.ts'
+import { concat, equalBytes } from '../../core/base/index.ts'
+import { encodePoint, GENERATOR, multiplySecret, POINT_BYTES } from '../../core/crypto/index.ts'
+import {
+  type CeremonyKeys,
+  ceremonyKeys,
+  coefficientBytes,
+  coefficientPoints,
+} from '../../core/election/index.ts'
+import { commitmentTo } from '../../core/ledger/index.ts'
 import {
   type CeremonyPlace,
   ceremonyPolynomial,

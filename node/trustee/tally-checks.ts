@@ -1,7 +1,8 @@
 /** Has the board check tallies in the background, and remembers the newest verdict on each election. */
-import { reasonOf, refuse, toHex } from '../../base/index.ts'
+
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import type { MixedRows } from '../../ledger/index.ts'
+import { reasonOf, refuse, toHex } from '../../core/base/index.ts'
+import type { MixedRows } from '../../core/ledger/index.ts'
 import type { Clock } from '../clock.ts'
 import { RECOUNT_PROGRESS_MS, TRUSTEE_RETRY_MS } from '../limits.ts'
 import type { Logger } from '../log.ts'

@@ -1,7 +1,8 @@
 /** Turns a trustee's duties into tasks, each of which creates one transaction. `trustee.ts` runs them. */
-import { ok, toHex } from '../../base/index.ts'
+
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { signTransaction, withStep } from '../../ledger/index.ts'
+import { ok, toHex } from '../../core/base/index.ts'
+import { signTransaction, withStep } from '../../core/ledger/index.ts'
 import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import type { Logger } from '../log.ts'
 import { type Act, type Actor, act } from './acts.ts'

@@ -1,10 +1,10 @@
 /**
- * A trustee's part in opening tickets of voters who voted on paper (`ledger/ticket-batches.ts`). It acts only under the
+ * A trustee's part in opening tickets of voters who voted on paper (`core/ledger/tickets/ticket-batches.ts`). It acts only under the
  * drafts that it knows (`answers.ts`). It shuffles any batch of them, and decrypts one only if all of these conditions
  * hold (T22):
  *
  * 1. As many registrars of the election have signed for each ticket as must sign its roll, the ciphertexts are those of the tickets' own ballots, and each shuffle
- *    follows from the one before. The trustee checks this itself on what they have signed (`ledger/ticket-evidence.ts`).
+ *    follows from the one before. The trustee checks this itself on what they have signed (`core/ledger/tickets/ticket-evidence.ts`).
  * 2. This home has opened none of the tickets in another batch, because two batches that differ in one ticket reveal that voter. The batch is recorded on disk before its
  *    decryption is created.
  * 3. If the exchange closed before this home was restored from a backup, the operator has allowed it, because batches after the backup are not on record.
@@ -20,9 +20,9 @@ import {
   refuse,
   toBigEndian,
   toHex,
-} from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import type { AnyBallot } from '../../election/index.ts'
+} from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
+import type { AnyBallot } from '../../core/election/index.ts'
 import {
   awaitedFor,
   electionOf,
@@ -35,7 +35,7 @@ import {
   type TransactionOf,
   ticketRow,
   trusteePlace,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { Clock } from '../clock.ts'
 import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import { type Act, type Actor, type ActRefusal, decryptionKey } from './acts.ts'

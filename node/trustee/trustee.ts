@@ -5,9 +5,9 @@
  * not final yet (T23). It answers each step only once, and under one draft (`answers.ts`).
  * It works for each administrator in a lane of its own (`lanes.ts`), and goes on reading its duties meanwhile.
  */
-import { AssertionFailure, refuse, toHex } from '../../base/index.ts'
-import type { Random } from '../../crypto/index.ts'
-import { encodeTransaction, transactionId } from '../../ledger/index.ts'
+import { AssertionFailure, refuse, toHex } from '../../core/base/index.ts'
+import type { Random } from '../../core/crypto/index.ts'
+import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import type { Clock, Timer } from '../clock.ts'
 import type { Decryptions } from '../home/trustee-decryptions.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'

@@ -2,16 +2,17 @@
  * Names what a trustee was shown. A quorum can certify other contents for the same election, so every answer, cache and
  * verdict of a trustee is filed under a hash of all that it is about.
  */
-import { concat, remembered, toHex } from '../../base/index.ts'
+
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { concat, remembered, toHex } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
 import {
   type Ceremony,
   type ElectionDraft,
   type ElectionRecord,
   encodeTransaction,
   ownerOf,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import type { Duty } from './duty.ts'
 
 /** The hashes of a draft, by network and administrator. Drafts can be large, and each block asks again. */

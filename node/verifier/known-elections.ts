@@ -2,7 +2,7 @@
  * The elections that a thread has parsed, with the plans of their ballots. The thread and its owner each keep this list and call it in the same order, so both
  * forget the same elections, and the owner knows when it must send an election's JSON again.
  */
-import { type AnyElection, isHomomorphic } from '../../election/index.ts'
+import { type AnyElection, isHomomorphic } from '../../core/election/index.ts'
 import { MAX_WORKER_ELECTIONS_BYTES } from '../limits.ts'
 
 /** Memory of an election: for any, and for each answer of a question with homomorphic ballots, whose plans are large. As measured with 1 and 50 answers. */

@@ -8,8 +8,8 @@
  * after the other without a single result, the machine is faulty and the node stops.
  */
 import type { Worker } from 'node:worker_threads'
-import { assert, concatAll, equalBytes, ok, toHex } from '../../base/index.ts'
-import type { AnyElection, BallotOutcome, BallotRefusal } from '../../election/index.ts'
+import { assert, concatAll, equalBytes, ok, toHex } from '../../core/base/index.ts'
+import type { AnyElection, BallotOutcome, BallotRefusal } from '../../core/election/index.ts'
 import { NodeError } from '../error.ts'
 import {
   ACCELERATED_BATCH_BYTES,

@@ -4,9 +4,9 @@
  */
 import { getPriority, setPriority } from 'node:os'
 import { parentPort } from 'node:worker_threads'
-import { assert, unwrap } from '../../base/index.ts'
-import { arithmetic } from '../../crypto/index.ts'
-import type { AnyElection, BallotOutcome, BallotRefusal, SentBallot } from '../../election/index.ts'
+import { assert, unwrap } from '../../core/base/index.ts'
+import { arithmetic } from '../../core/crypto/index.ts'
+import type { AnyElection, BallotOutcome, BallotRefusal, SentBallot } from '../../core/election/index.ts'
 import {
   decodeAnyBallot,
   isHomomorphic,
@@ -14,7 +14,7 @@ import {
   parseAnyElection,
   verifyAnyBallots,
   verifySentBallots,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { WORKER_NICENESS } from '../limits.ts'
 import { systemRandom } from '../random.ts'
 import { KnownElections } from './known-elections.ts'

@@ -2,9 +2,9 @@
  * The BallotVerifier port. All costly checks of ballots go through it, so that they can run in worker threads without a change for the callers. A job has
  * only the public values of the election and the ballot, nothing from the state.
  */
-import { assert } from '../../base/index.ts'
-import type { AnyBallot, AnyElection, BallotOutcome } from '../../election/index.ts'
-import { type Decoded, encodedBallot } from '../../ledger/index.ts'
+import { assert } from '../../core/base/index.ts'
+import type { AnyBallot, AnyElection, BallotOutcome } from '../../core/election/index.ts'
+import { type Decoded, encodedBallot } from '../../core/ledger/index.ts'
 
 export interface BallotJob {
   readonly election: AnyElection

@@ -8,11 +8,11 @@ export async function buildDesk(): Promise<readonly string[]> {
   const { metafile } = await build({
     absWorkingDir: ROOT,
     entryPoints: [
-      { in: 'desk/style.css', out: 'style' },
-      { in: 'desk/script.ts', out: 'script' },
-      { in: 'pages/icon.svg', out: 'icon' },
-      { in: 'pages/trial/style.css', out: 'voters' },
-      { in: 'pages/trial/main.ts', out: 'voters' },
+      { in: 'apps/desk/style.css', out: 'style' },
+      { in: 'apps/desk/script.ts', out: 'script' },
+      { in: 'apps/pages/icon.svg', out: 'icon' },
+      { in: 'apps/pages/trial/style.css', out: 'voters' },
+      { in: 'apps/pages/trial/main.ts', out: 'voters' },
     ],
     outdir: join(ROOT, 'dist/desk'),
     loader: { '.svg': 'copy' },

@@ -8,8 +8,8 @@ import { build, type Plugin } from 'esbuild'
 import { bundledIn, EXTERNAL, NODE_TARGET, ROOT } from './settings.ts'
 
 const ENTRIES = {
-  election: 'election/index.ts',
-  ledger: 'ledger/index.ts',
+  election: 'core/election/index.ts',
+  ledger: 'core/ledger/index.ts',
   consensus: 'consensus/index.ts',
 }
 const FOR_PAGES = {
@@ -37,7 +37,7 @@ const BUILTINS: Plugin = {
 }
 
 /**
- * In pages, the kernel is loaded on demand (`crypto/kernel/start-in-pages.ts`). This plugin gives it from the start to pages that import the entries for
+ * In pages, the kernel is loaded on demand (`core/crypto/kernel/start-in-pages.ts`). This plugin gives it from the start to pages that import the entries for
  * verification, whose functions cannot wait for it.
  */
 const WITH_KERNEL: Plugin = {

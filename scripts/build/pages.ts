@@ -30,20 +30,20 @@ const WITHOUT_VECTORS: Plugin = {
 const PAGES = [
   {
     file: 'index.html',
-    scripts: { vote: 'pages/vote/main.ts', network: 'pages/vote/network.ts' },
-    styles: { style: 'pages/style.css' },
+    scripts: { vote: 'apps/pages/vote/main.ts', network: 'apps/pages/vote/network.ts' },
+    styles: { style: 'apps/pages/style.css' },
     title: 'Vote',
-    plugins: [fewFiles('pages/vote/main.ts', 'pages/vote/network.ts'), WITHOUT_VECTORS],
+    plugins: [fewFiles('apps/pages/vote/main.ts', 'apps/pages/vote/network.ts'), WITHOUT_VECTORS],
   },
   {
     file: 'results.html',
-    scripts: { results: 'pages/results/main.ts', observing: 'pages/results/observing.ts' },
-    styles: { style: 'pages/style.css', observers: 'pages/results/style.css' },
+    scripts: { results: 'apps/pages/results/main.ts', observing: 'apps/pages/results/observing.ts' },
+    styles: { style: 'apps/pages/style.css', observers: 'apps/pages/results/style.css' },
     title: 'Elections',
     plugins: [],
   },
 ]
-const ICON = { icon: 'pages/icon.svg' }
+const ICON = { icon: 'apps/pages/icon.svg' }
 
 /** Builds `dist/pages/`; returns the paths of all files in the bundles. */
 export async function buildPages(): Promise<readonly string[]> {
@@ -83,7 +83,7 @@ async function buildPage({
     metafile: true,
     logLevel: 'warning',
   })
-  const template = await readFile(join(ROOT, 'pages/page.html'), 'utf8')
+  const template = await readFile(join(ROOT, 'apps/pages/page.html'), 'utf8')
   const [script = '', next = ''] = Object.keys(scripts).map((name) => outputOf(metafile, name))
   const first = staticImports(metafile, script)
   // The last one is the smallest, and browsers load only six files at once.

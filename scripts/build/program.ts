@@ -14,13 +14,13 @@ import { buildWideKernel } from './wide-kernel.ts'
 
 /** The command, and the programs of its threads. */
 const PROGRAMS = [
-  'cli/main.ts',
-  'office/audit/audit-worker.ts',
-  'office/voters/issue-worker.ts',
-  'cli/load/ballot-worker.ts',
+  'apps/cli/main.ts',
+  'apps/office/audit/audit-worker.ts',
+  'apps/office/voters/issue-worker.ts',
+  'apps/cli/load/ballot-worker.ts',
   'node/trustee/mixer-worker.ts',
   'node/verifier/verifier-worker.ts',
-  'web/web-worker.ts',
+  'node/web/web-worker.ts',
 ]
 
 /** Characters from which on compiled code saves time. It has to be read and checked, too. */

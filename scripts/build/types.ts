@@ -11,7 +11,13 @@ import { dirname, join, relative, resolve, sep } from 'node:path'
 import { promisify } from 'node:util'
 import { ROOT } from './settings.ts'
 
-const ENTRIES = ['election/index', 'ledger/index', 'consensus/index', 'client/programs', 'client/pages']
+const ENTRIES = [
+  'core/election/index',
+  'core/ledger/index',
+  'consensus/index',
+  'client/programs',
+  'client/pages',
+]
 const TARGET = join(ROOT, 'dist/library/types')
 /** Not `node_modules`, because npm leaves such directories out of packages. */
 const PACKAGES = join(TARGET, 'packages')

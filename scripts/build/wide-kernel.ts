@@ -1,14 +1,14 @@
-/** Compiles the wide kernel (`crypto/kernel/wide`) with the system's C compiler: GCC from version 12 on. psephos also works without it. */
+/** Compiles the wide kernel (`core/crypto/kernel/wide`) with the system's C compiler: GCC from version 12 on. psephos also works without it. */
 import { execFile } from 'node:child_process'
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { WIDE_KERNEL_FILE } from '../../crypto/kernel/wide-kernel.ts'
+import { WIDE_KERNEL_FILE } from '../../core/crypto/kernel/wide-kernel.ts'
 import { ROOT } from './settings.ts'
 
 const execute = promisify(execFile)
-const SOURCES = join(ROOT, 'crypto/kernel/wide')
+const SOURCES = join(ROOT, 'core/crypto/kernel/wide')
 /** The file that asks the processor for its instructions, and so must not use them. */
 const BINDING = 'binding.c'
 const INSTRUCTIONS = ['-mavx512f', '-mavx512dq', '-mavx512ifma']

@@ -1,9 +1,9 @@
 /** A clerk without a mouse sends e-mails to voters: the page shows how far they are, and the work can be paused and goes on. The network is in memory, the mail server real. */
 import assert from 'node:assert/strict'
 import type { Browser as Chromium, Page } from 'playwright-core'
-import { readAsset } from '../../desk/assets.ts'
-import type { Browser } from '../support/desk.ts'
-import { ELECTION as election, settingsOf, withMail } from '../support/mail-desk.ts'
+import { readAsset } from '../../apps/desk/assets.ts'
+import type { Browser } from '../support/desk/desk.ts'
+import { ELECTION as election, settingsOf, withMail } from '../support/desk/mail-desk.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { tabTo } from './vote/keyboard.ts'
 import { faultsOf } from './vote/screen.ts'

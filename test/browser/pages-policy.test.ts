@@ -1,12 +1,12 @@
 /** The headers of the pages, as Chromium enforces them: the pages work, and foreign code and sites get nothing. */
 import { strict as assert } from 'node:assert'
 import type { Browser, Page } from 'playwright-core'
-import { genesisFile, networkIdOf } from '../../ledger/index.ts'
+import { genesisFile, networkIdOf } from '../../core/ledger/index.ts'
 import { NetworkError } from '../../network/index.ts'
 import { startThread } from '../../node/thread.ts'
-import { type RunningWeb, startWeb } from '../../web/index.ts'
+import { type RunningWeb, startWeb } from '../../node/web/index.ts'
 import { requireBuild } from '../e2e/processes.ts'
-import { aGenesis } from '../support/ledger-builders.ts'
+import { aGenesis } from '../support/ledger/ledger-builders.ts'
 import { startChromium } from './chromium.ts'
 import { type Site, serve } from './site.ts'
 

@@ -1,6 +1,6 @@
 /** Pages of the tests in a browser: made, served, and called. */
 import type { Page } from 'playwright-core'
-import { bundleForBrowsers } from '../support/bundle.ts'
+import { bundleForBrowsers } from '../support/source/bundle.ts'
 import { type Files, pageOf } from './site.ts'
 
 /** A page with one script, by its path from the checkout, and more files of its site. */

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Browser } from 'playwright-core'
 import { psephosJson, requireBuild, startNode } from '../e2e/processes.ts'
-import { htmlFaults } from '../support/html.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { htmlFaults } from '../support/desk/html.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 
 interface Demo {

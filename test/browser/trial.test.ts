@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { requireBuild } from '../e2e/processes.ts'
-import { atADesk, type DeskScene } from '../support/desk.ts'
-import { aDraftAtTheDesk } from '../support/desk-drafts.ts'
+import { atADesk, type DeskScene } from '../support/desk/desk.ts'
+import { aDraftAtTheDesk } from '../support/desk/desk-drafts.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { atHeading, faultsOf } from './vote/screen.ts'
 

@@ -3,7 +3,7 @@
  * other and wait for the receipt. Some voters cast two at once. Every ballot made is remembered, reported final or not.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import { toHex, unwrap } from '../../base/index.ts'
+import { toHex, unwrap } from '../../core/base/index.ts'
 import {
   ballotId,
   createBallot,
@@ -11,11 +11,11 @@ import {
   type Election,
   publicCredential,
   tracker,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { createLibp2pTransport, type Transport } from '../../network/index.ts'
 import type { Offices } from '../e2e/town.ts'
 import type { Dice } from '../simulator/types.ts'
-import { createClient } from '../support/client.ts'
+import { createClient } from '../support/client/client.ts'
 import type { CastFact } from './facts.ts'
 
 /** How long a client waits for a receipt: longer than most losses of the quorum, so that ballots survive them in the pools. */

@@ -1,10 +1,10 @@
 /** Reads what a daemon that does not run has on disk: its chain, and what stands in its journal. */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex, unwrap } from '../../base/index.ts'
 import { decodeCertificate } from '../../consensus/index.ts'
-import { ballotId, tracker } from '../../election/index.ts'
-import { blockId, decodeBlock, decodeTransaction } from '../../ledger/index.ts'
+import { toHex, unwrap } from '../../core/base/index.ts'
+import { ballotId, tracker } from '../../core/election/index.ts'
+import { blockId, decodeBlock, decodeTransaction } from '../../core/ledger/index.ts'
 import { decodeRecord } from '../../node/agreement/journal-record.ts'
 import { openChainStore, openLevelDatabase } from '../../storage/index.ts'
 import { decodeJournal } from '../../storage/journal-format.ts'

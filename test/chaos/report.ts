@@ -1,5 +1,5 @@
 /** What a run ends with: figures for people, or one JSON object. */
-import { percentile } from '../../cli/load/book.ts'
+import { percentile } from '../../apps/cli/load/book.ts'
 import type { Violation } from './facts.ts'
 import { boundMs, recoveries } from './recovery.ts'
 import type { Figures } from './scenario.ts'

@@ -4,9 +4,9 @@
  */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { unwrap } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { readArchive, tracker } from '../../election/index.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
+import { readArchive, tracker } from '../../core/election/index.ts'
 import { psephosJson } from '../e2e/processes.ts'
 import type { BlockFact, ChainFact, Violation } from './facts.ts'
 import { judgeAgreement, judgeDurability } from './judges/agreement.ts'

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import fc from 'fast-check'
-import { concatAll, toBigEndian, toHex } from '../../base/index.ts'
+import { concatAll, toBigEndian, toHex } from '../../core/base/index.ts'
 import {
   type Arithmetic,
   type CiphertextGroup,
@@ -18,7 +18,7 @@ import {
   OUTSIDE_SUBGROUP,
   type Point,
   type PointVerdict,
-} from '../../crypto/index.ts'
+} from '../../core/crypto/index.ts'
 import { TORSION_POINTS } from '../support/election/builders.ts'
 import { aSpoiler } from '../support/election/spoiler.ts'
 

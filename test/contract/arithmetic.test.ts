@@ -1,6 +1,6 @@
 /** The Arithmetic port's adapters, and what is the kernel's alone. */
 import { strict as assert } from 'node:assert'
-import { concatAll, equalBytes, toHex } from '../../base/index.ts'
+import { concatAll, equalBytes, toHex } from '../../core/base/index.ts'
 import {
   type Arithmetic,
   encodePoint,
@@ -8,11 +8,11 @@ import {
   MAX_BATCH_POINTS,
   modOrder,
   ORDER,
-} from '../../crypto/index.ts'
-import { COMMITMENTS_AT_ONCE, MAX_KEY_TABLES, POINTS_AT_ONCE } from '../../crypto/kernel/limits.ts'
-import { createPlainArithmetic } from '../../crypto/plain-arithmetic.ts'
-import { isSound } from '../../crypto/self-test.ts'
-import { everyKernel } from '../support/kernels.ts'
+} from '../../core/crypto/index.ts'
+import { COMMITMENTS_AT_ONCE, MAX_KEY_TABLES, POINTS_AT_ONCE } from '../../core/crypto/kernel/limits.ts'
+import { createPlainArithmetic } from '../../core/crypto/plain-arithmetic.ts'
+import { isSound } from '../../core/crypto/self-test.ts'
+import { everyKernel } from '../support/election/kernels.ts'
 import { arithmeticSuite, times } from './arithmetic-suite.ts'
 
 const named = await everyKernel()

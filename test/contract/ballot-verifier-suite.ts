@@ -1,7 +1,7 @@
 /** What every verifier of ballots promises. */
 import { strict as assert } from 'node:assert'
 import type { BallotVerifier, Urgency } from '../../node/verifier/verifier.ts'
-import { accelerated, anElectionNamed, ballotsOf, jobsOf, spoiled } from '../support/ballot-jobs.ts'
+import { accelerated, anElectionNamed, ballotsOf, jobsOf, spoiled } from '../support/node/ballot-jobs.ts'
 
 const election = anElectionNamed('The bridge')
 

@@ -1,18 +1,18 @@
 /** Both verifiers of ballots, and what only threads can do. */
 
 import { strict as assert } from 'node:assert'
-import { AssertionFailure } from '../../base/index.ts'
-import { type Election, encodeAnyBallot } from '../../election/index.ts'
+import { AssertionFailure } from '../../core/base/index.ts'
+import { type Election, encodeAnyBallot } from '../../core/election/index.ts'
 import { SILENT } from '../../node/index.ts'
 import { MAX_LIFELESS_THREADS, MAX_OVERTAKING_BATCHES } from '../../node/limits.ts'
 import { type Meter, NO_METER } from '../../node/meter.ts'
 import type { BallotJob } from '../../node/verifier/verifier.ts'
 import { createVerifierPool } from '../../node/verifier/verifier-pool.ts'
-import { accelerated, anElectionNamed, ballotsOf, jobsOf, spoiled } from '../support/ballot-jobs.ts'
-import { createInlineVerifier } from '../support/inline-verifier.ts'
-import { createManualClock } from '../support/manual-clock.ts'
-import { DEATHS, POISON } from '../support/mortal-verifier.ts'
-import { threadProgram } from '../support/thread-program.ts'
+import { createManualClock } from '../support/basics/manual-clock.ts'
+import { accelerated, anElectionNamed, ballotsOf, jobsOf, spoiled } from '../support/node/ballot-jobs.ts'
+import { createInlineVerifier } from '../support/node/inline-verifier.ts'
+import { DEATHS, POISON } from '../support/node/mortal-verifier.ts'
+import { threadProgram } from '../support/node/thread-program.ts'
 import { testBallotVerifier } from './ballot-verifier-suite.ts'
 
 const logger = SILENT
@@ -21,7 +21,7 @@ const onFailure = (error: unknown): void => {
 }
 
 const program = await threadProgram('node/verifier/verifier-worker.ts')
-const mortalProgram = await threadProgram('test/support/mortal-verifier.ts')
+const mortalProgram = await threadProgram('test/support/node/mortal-verifier.ts')
 
 testBallotVerifier('in this thread', (maxJobs) =>
   createInlineVerifier({ clock: createManualClock(0), maxJobs }),

@@ -1,7 +1,7 @@
 /** What every `Database` does. An adapter runs this with a way to open it; a durable one also with a way to open it again. */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { AssertionFailure, compareBytes, equalBytes } from '../../base/index.ts'
+import { AssertionFailure, compareBytes, equalBytes } from '../../core/base/index.ts'
 import { type Database, MAX_KEY_BYTES, type Operation, type Range } from '../../storage/browser.ts'
 
 /** How a suite gets at databases. */

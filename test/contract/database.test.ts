@@ -4,8 +4,8 @@ import { meteredDatabase } from '../../node/metrics/events.ts'
 import { Instruments } from '../../node/metrics/instruments.ts'
 import { openIndexedDatabase } from '../../storage/browser.ts'
 import { type Database, openLevelDatabase } from '../../storage/index.ts'
-import { memoryDatabase } from '../support/memory-database.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { memoryDatabase } from '../support/storage/memory-database.ts'
 import { databaseSuite } from './database-suite.ts'
 
 databaseSuite('in memory', {

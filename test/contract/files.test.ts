@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { memoryFiles, systemFiles } from '../../storage/index.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { filesSuite } from './files-suite.ts'
 
 filesSuite('in memory', { with: (use) => use(memoryFiles(), '/home/data/file') })

@@ -1,6 +1,6 @@
 /** What every `Journal` does. */
 import assert from 'node:assert/strict'
-import { AssertionFailure } from '../../base/index.ts'
+import { AssertionFailure } from '../../core/base/index.ts'
 import { type Journal, MAX_JOURNAL_RECORD_BYTES } from '../../storage/index.ts'
 
 /** How a suite gets at journals. */

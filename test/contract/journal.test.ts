@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { type Journal, memoryJournal, openJournal } from '../../storage/index.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { journalSuite } from './journal-suite.ts'
 
 journalSuite('in memory', { isDurable: false, with: (use) => use(memoryJournal(), notDurable) })

@@ -1,7 +1,7 @@
 /** What every `LastSigned` does: the guard against a validator that contradicts itself. */
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import { AssertionFailure } from '../../base/index.ts'
+import { AssertionFailure } from '../../core/base/index.ts'
 import type { LastSigned, SigningSlot } from '../../storage/index.ts'
 
 /** How a suite gets at records. */

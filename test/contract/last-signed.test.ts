@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { type LastSigned, memoryLastSigned, openLastSigned } from '../../storage/index.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { lastSignedSuite } from './last-signed-suite.ts'
 
 lastSignedSuite('in memory', { isDurable: false, with: (use) => use(memoryLastSigned(), notDurable) })

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import fc from 'fast-check'
-import { AssertionFailure, concat, concatAll, utf8 } from '../../base/index.ts'
+import { AssertionFailure, concat, concatAll, utf8 } from '../../core/base/index.ts'
 import {
   type BatchGroup,
   type BatchPlan,
@@ -22,9 +22,9 @@ import {
   pointToHex,
   type Random,
   type WithProofBatch,
-} from '../../crypto/index.ts'
-import { drawWeights } from '../../crypto/weights.ts'
-import { invert } from '../../election/result.ts'
+} from '../../core/crypto/index.ts'
+import { drawWeights } from '../../core/crypto/weights.ts'
+import { invert } from '../../core/election/result.ts'
 import { seeded, TORSION_POINTS } from '../support/election/builders.ts'
 
 const P = ed25519.Point.CURVE().p

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
-import { AssertionFailure } from '../../base/index.ts'
-import { type BatchPlan, GENERATOR } from '../../crypto/index.ts'
-import { batchProgram } from '../../crypto/kernel/batch-program.ts'
-import { withPlainBatch } from '../../crypto/plain-batch.ts'
-import { everyKernel } from '../support/kernels.ts'
+import { AssertionFailure } from '../../core/base/index.ts'
+import { type BatchPlan, GENERATOR } from '../../core/crypto/index.ts'
+import { batchProgram } from '../../core/crypto/kernel/batch-program.ts'
+import { withPlainBatch } from '../../core/crypto/plain-batch.ts'
+import { everyKernel } from '../support/election/kernels.ts'
 import { proofBatchSuite } from './proof-batch-suite.ts'
 
 const PLAN: BatchPlan = {

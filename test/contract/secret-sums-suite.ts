@@ -1,8 +1,16 @@
 /** What the adapters of `SecretSums` promise, compared with double and add on noble's points. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { GENERATOR, IDENTITY, modOrder, multiply, ORDER, type Point, precompute } from '../../crypto/index.ts'
-import type { SecretSum, SecretSums } from '../../crypto/plain-secrets.ts'
+import {
+  GENERATOR,
+  IDENTITY,
+  modOrder,
+  multiply,
+  ORDER,
+  type Point,
+  precompute,
+} from '../../core/crypto/index.ts'
+import type { SecretSum, SecretSums } from '../../core/crypto/plain-secrets.ts'
 
 /** Scalars whose digits are all 0, the largest, the smallest, or carry to the end. */
 const EXTREMES: readonly bigint[] = [

@@ -6,7 +6,8 @@ import type { Stream } from '@libp2p/interface'
 import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
-import { gossipService } from '../../network/gossip.ts'
+import { gossipService } from '../../network/gossip/gossip.ts'
+import { createNode, type Node } from '../../network/hosts/libp2p-node.ts'
 import {
   createLibp2pTransport,
   type Libp2pOptions,
@@ -20,7 +21,6 @@ import {
   SCORE_THRESHOLD,
   type Transport,
 } from '../../network/index.ts'
-import { createNode, type Node } from '../../network/libp2p-node.ts'
 import { BROKEN_FRAME_POINTS, READ_AHEAD_BYTES, STREAM_BUFFER_BYTES } from '../../network/limits.ts'
 import { protocolId, topicName } from '../../network/names.ts'
 import { collect, eventually, failsWith } from './transport-suite.ts'

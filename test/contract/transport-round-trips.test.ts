@@ -1,7 +1,7 @@
 /** How often a question crosses the distance to a peer over libp2p. With TCP's own round trip, a voter waits for one more. */
 import assert from 'node:assert/strict'
 import { createLibp2pTransport, type Transport } from '../../network/index.ts'
-import { type Distance, fewestTrips } from '../support/far-away.ts'
+import { type Distance, fewestTrips } from '../support/network/far-away.ts'
 import { collect } from './transport-suite.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(13)

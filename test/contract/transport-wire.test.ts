@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { Socket } from 'node:net'
 import { FIRST_WINDOW_BYTES } from '../../network/limits.ts'
-import { withWatchedPair } from '../support/watched-pair.ts'
+import { withWatchedPair } from '../support/network/watched-pair.ts'
 import { eventually } from './transport-suite.ts'
 
 const MESSAGES = 300

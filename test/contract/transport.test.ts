@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { Transport } from '../../network/index.ts'
 import { meteredTransport } from '../../node/metrics/events.ts'
 import { Instruments } from '../../node/metrics/instruments.ts'
-import { createMemoryHub } from '../support/memory-hub.ts'
+import { createMemoryHub } from '../support/network/memory-hub.ts'
 import { libp2p } from './transport-libp2p.ts'
 import {
   describeTransport,

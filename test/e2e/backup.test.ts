@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { judgeStatements } from '../chaos/judges/statements.ts'
 import { Statements, startEavesdropper } from '../chaos/statements.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { anOpenElection, aTown, statusOf } from './town.ts'
 

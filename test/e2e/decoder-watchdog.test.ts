@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import type { Verdict } from '../fuzz/types.ts'
 import { watch } from '../fuzz/watch.ts'
-import { ROOT } from '../support/source-files.ts'
+import { ROOT } from '../support/source/source-files.ts'
 
 const PLAN = { seed: 7, inputs: 200 }
 const CHILD = join(ROOT, 'test/support/fuzz/bad-child.ts')

@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { requireBeleniosTool } from '../support/belenios-tool.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { officialDiffAccepts, officialRefusals } from './official-tool.ts'
 import { isAlive, psephos, requireBuild } from './processes.ts'
 

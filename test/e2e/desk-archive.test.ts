@@ -8,8 +8,8 @@ import { unzipSync } from 'fflate'
 import { EXTERNAL, ROOT } from '../../scripts/build/settings.ts'
 import { deskArchive, FOLDER } from '../../scripts/desk-archive/archive.ts'
 import { SYSTEMS } from '../../scripts/desk-archive/systems.ts'
-import { aBrowser, ask } from '../support/desk.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { aBrowser, ask } from '../support/desk/desk.ts'
 import { requireBuild, until } from './processes.ts'
 
 /** Reads the Unix modes from a zip file's central directory (APPNOTE.TXT, 4.3.12). */
@@ -67,12 +67,12 @@ describe("the archive of the clerk's desk", function () {
 
   it('needs no package with a binary, because the desk uses none', async () => {
     const { metafile } = await build({
-      ...{ absWorkingDir: ROOT, entryPoints: ['cli/desk/desk.ts'], outdir: 'dist', write: false },
+      ...{ absWorkingDir: ROOT, entryPoints: ['apps/cli/desk/desk.ts'], outdir: 'dist', write: false },
       ...{ bundle: true, splitting: true, format: 'esm', platform: 'node', external: EXTERNAL },
       ...{ metafile: true, logLevel: 'error' },
     })
     const imported = Object.values(metafile.inputs).flatMap(({ imports }) => imports.map(({ path }) => path))
-    assert.ok(imported.includes('desk/server.ts'))
+    assert.ok(imported.includes('apps/desk/server.ts'))
     assert.deepEqual(
       imported.filter((path) => EXTERNAL.some((name) => path.startsWith(name))),
       [],

@@ -1,9 +1,9 @@
 /** A desk whose disk is full in each step: it says so in words, leaves nothing half written, and goes on when there is room. */
 import { strict as assert } from 'node:assert'
 import { readdir } from 'node:fs/promises'
-import { atADesk, type Browser, type Reply } from '../support/desk.ts'
-import { aFullDisk } from '../support/full-disk.ts'
-import { aMortalDesk } from '../support/mortal-desk.ts'
+import { atADesk, type Browser, type Reply } from '../support/desk/desk.ts'
+import { aMortalDesk } from '../support/desk/mortal-desk.ts'
+import { aFullDisk } from '../support/storage/full-disk.ts'
 import { prepare, STEPS } from './desk-steps.ts'
 import { requireBuild } from './processes.ts'
 

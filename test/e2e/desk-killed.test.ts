@@ -1,7 +1,7 @@
 /** A desk that is killed in the middle of each step: before every change of a file in turn, and when the network has taken what it sent. */
 import { strict as assert } from 'node:assert'
-import { atADesk } from '../support/desk.ts'
-import { aMortalDesk } from '../support/mortal-desk.ts'
+import { atADesk } from '../support/desk/desk.ts'
+import { aMortalDesk } from '../support/desk/mortal-desk.ts'
 import { prepare, STEPS } from './desk-steps.ts'
 import { requireBuild } from './processes.ts'
 

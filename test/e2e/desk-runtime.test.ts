@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { zipSync } from 'fflate'
 import { fetchRuntime, type Source } from '../../scripts/desk-archive/runtime.ts'
 import { SYSTEMS, type System } from '../../scripts/desk-archive/systems.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { serveFolder } from './static-site.ts'
 
 const LINUX = 'node-v1.2.3-linux-x64.tar.gz'

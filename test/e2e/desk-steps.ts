@@ -2,11 +2,11 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { createUuid, publicCredentialsJson } from '../../election/index.ts'
-import type { ElectionDraft } from '../../ledger/index.ts'
-import { elections } from '../../ledger/state.ts'
-import { type Browser, type DeskScene, PASSPHRASE, type Reply } from '../support/desk.ts'
-import { beginDraft, formFields, WRITTEN } from '../support/desk-drafts.ts'
+import { createUuid, publicCredentialsJson } from '../../core/election/index.ts'
+import type { ElectionDraft } from '../../core/ledger/index.ts'
+import { elections } from '../../core/ledger/state/state.ts'
+import { type Browser, type DeskScene, PASSPHRASE, type Reply } from '../support/desk/desk.ts'
+import { beginDraft, formFields, WRITTEN } from '../support/desk/desk-drafts.ts'
 import {
   aDraft,
   anOpenElection,
@@ -20,7 +20,7 @@ import {
   recordOf,
   seededRandom,
   signed,
-} from '../support/ledger-builders.ts'
+} from '../support/ledger/ledger-builders.ts'
 import { until } from './processes.ts'
 
 /** What all steps share. */

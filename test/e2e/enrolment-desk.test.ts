@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
-import { inLogInTown, LOG_IN_ELECTION, untilOpen } from '../support/log-in-town.ts'
+import { inLogInTown, LOG_IN_ELECTION, untilOpen } from '../support/enrolment/log-in-town.ts'
 import { MAIN, requireBuild } from './processes.ts'
 
 describe('the process of an enrolment desk', function () {

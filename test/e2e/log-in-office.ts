@@ -2,17 +2,17 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
-import { toHex, unwrap } from '../../base/index.ts'
-import { runCommandLine } from '../../cli/run.ts'
-import { auditArchive, credentialSecret, publicCredential } from '../../election/index.ts'
-import type { Phase } from '../../ledger/index.ts'
-import { forbiddenIn, type LoggedVoter } from '../support/forbidden-in-logs.ts'
+import { runCommandLine } from '../../apps/cli/run.ts'
+import { toHex, unwrap } from '../../core/base/index.ts'
+import { auditArchive, credentialSecret, publicCredential } from '../../core/election/index.ts'
+import type { Phase } from '../../core/ledger/index.ts'
+import { forbiddenIn, type LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
 import {
   anIdentityProvider,
   CLIENT_SECRET,
   type IdentityProvider,
   logInByForm,
-} from '../support/identity-provider.ts'
+} from '../support/enrolment/identity-provider.ts'
 import { officialRefusals } from './official-tool.ts'
 import { type CommandRun, type NodeProcess, psephosJson, startDesk } from './processes.ts'
 import { DRAFT, type Town } from './town.ts'

@@ -7,9 +7,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Entry } from '../../client/index.ts'
-import { requireBeleniosTool } from '../support/belenios-tool.ts'
-import type { LoggedVoter } from '../support/forbidden-in-logs.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import type { LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
+import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { inTime } from './in-time.ts'
 import {
   aLogInOffice,

@@ -1,7 +1,7 @@
 /** An institution joins a running network and another one leaves it, with nothing but the commands, while ballots are cast. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { reservePorts } from './ports.ts'
 import { type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { anOpenElection, aTown, DRAFT, statusOf } from './town.ts'

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { unwrap } from '../../base/index.ts'
+import { unwrap } from '../../core/base/index.ts'
 import { reservePorts } from './ports.ts'
 import {
   expectRefusal,

@@ -4,8 +4,8 @@
  */
 import { createHash } from 'node:crypto'
 import { mkdirSync } from 'node:fs'
-import { inToolDirectory } from '../support/belenios-tool.ts'
 import { pack, unpack } from '../support/election/archive-files.ts'
+import { inToolDirectory } from '../support/programs/belenios-tool.ts'
 
 /**
  * Everything that the tool refuses, a line each; empty when it accepts the whole archive and every ballot. Of a large archive, it verifies at most so many ballots

@@ -4,10 +4,10 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readdirSync } from 'node:fs'
 import { createInterface } from 'node:readline'
-import { unwrap } from '../../base/index.ts'
 import { parseLetterLink } from '../../client/index.ts'
 import { Voter } from '../../client/programs.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { isAlive, MAIN, requireBuild, until } from './processes.ts'
 
 interface OpenDemo {

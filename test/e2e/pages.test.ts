@@ -5,10 +5,10 @@ import { appendFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } f
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { unwrap } from '../../base/index.ts'
+import { unwrap } from '../../core/base/index.ts'
 import { aTownWithPages } from '../browser/town.ts'
-import { ROOT } from '../support/source-files.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { ROOT } from '../support/source/source-files.ts'
 import { expectRefusal, requireBuild, until } from './processes.ts'
 import { anOpenElection, DRAFT, someOffices } from './town.ts'
 

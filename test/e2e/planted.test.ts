@@ -8,8 +8,8 @@ import { once } from 'node:events'
 import { readdir } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import { runPlanted } from '../simulator/planted/run.ts'
-import { ROOT } from '../support/source-files.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { ROOT } from '../support/source/source-files.ts'
 
 describe('a planted bug', () => {
   it('is convicted by the checker that is there for it', () =>

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { type ChildProcess, spawn } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { ALERTS } from '../support/prometheus.ts'
+import { ALERTS } from '../support/programs/prometheus.ts'
 import { reservePorts } from './ports.ts'
 import { until } from './processes.ts'
 

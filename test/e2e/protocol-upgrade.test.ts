@@ -5,8 +5,8 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { NEWEST_VERSION } from '../../ledger/index.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { NEWEST_VERSION } from '../../core/ledger/index.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { expectRefusal, psephos, psephosJson, requireBuild, until } from './processes.ts'
 import { someOffices, statusOf } from './town.ts'
 

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { reservePorts } from './ports.ts'
 import { type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
 import { testnet } from './town.ts'

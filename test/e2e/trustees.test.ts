@@ -2,13 +2,13 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap } from '../../base/index.ts'
 import { openLightStore } from '../../client/index.ts'
-import { auditArchive } from '../../election/index.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { auditArchive } from '../../core/election/index.ts'
 import { readHome } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
-import { requireBeleniosTool } from '../support/belenios-tool.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { officialRefusals } from './official-tool.ts'
 import {
   expectRefusal,

@@ -3,9 +3,9 @@
  * replay. Most are mutations of samples, some are whatever fast-check makes up.
  */
 import fc from 'fast-check'
-import { fromUtf8, utf8 } from '../../base/index.ts'
-import { isWellFormed } from '../../election/json.ts'
-import { ANY_CHARACTER } from '../support/any-character.ts'
+import { fromUtf8, utf8 } from '../../core/base/index.ts'
+import { isWellFormed } from '../../core/election/json.ts'
+import { ANY_CHARACTER } from '../support/basics/any-character.ts'
 import { type Dice, dice } from '../support/consensus/random.ts'
 import { mutatedBytes } from './mutate-bytes.ts'
 import { mutatedJson } from './mutate-json.ts'

@@ -1,5 +1,5 @@
 /** Feeds one target with inputs and says which promises were broken. */
-import { equalBytes, fromUtf8, toHex, utf8 } from '../../base/index.ts'
+import { equalBytes, fromUtf8, toHex, utf8 } from '../../core/base/index.ts'
 import { inputOf } from './inputs.ts'
 import type { Fault, Plan, Said, Target, Verdict } from './types.ts'
 

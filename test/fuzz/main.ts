@@ -4,7 +4,7 @@
  * was; 2: wrong usage. With `--input` that one input is made and taken again.
  */
 import { parseArgs } from 'node:util'
-import { toHex } from '../../base/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import { inputOf } from './inputs.ts'
 import { judgeOne } from './judge.ts'
 import { allTargets } from './registry.ts'

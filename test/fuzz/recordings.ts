@@ -4,9 +4,11 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { concat, fromHex } from '../../base/index.ts'
-import { type ArchiveEntry, ballotId } from '../../election/index.ts'
-import { decodeTransaction, type Transaction } from '../../ledger/index.ts'
+import { concat, fromHex } from '../../core/base/index.ts'
+import { type ArchiveEntry, ballotId } from '../../core/election/index.ts'
+import { decodeTransaction, type Transaction } from '../../core/ledger/index.ts'
+import { type View, viewOf } from '../support/client/certified-peers.ts'
+import { aWholeElection, type WholeElection } from '../support/election/whole-election.ts'
 import {
   aStage,
   aTalliedStage,
@@ -14,10 +16,8 @@ import {
   playTo,
   stageRecord,
   vote,
-} from '../support/ceremony-stage.ts'
-import { type View, viewOf } from '../support/certified-peers.ts'
-import { aWholeElection, type WholeElection } from '../support/election/whole-election.ts'
-import { ROOT } from '../support/source-files.ts'
+} from '../support/ledger/ceremony-stage.ts'
+import { ROOT } from '../support/source/source-files.ts'
 
 /** Everything that was recorded. */
 export interface Recordings {

@@ -1,5 +1,5 @@
 /** How targets are made of decoders: of bytes, of text, of a JSON value. */
-import { type Result, utf8 } from '../../base/index.ts'
+import { type Result, utf8 } from '../../core/base/index.ts'
 import { textOf } from './inputs.ts'
 import type { Form, Said, Target } from './types.ts'
 

@@ -21,7 +21,7 @@ export type Form = 'ssz' | 'bytes' | 'text' | 'json'
 export interface Target {
   /** In words, unique. */
   readonly name: string
-  /** The exported functions that it exercises: `ledger/block.ts decodeBlock`. */
+  /** The exported functions that it exercises: `core/ledger/blocks/block.ts decodeBlock`. */
   readonly covers: readonly string[]
   readonly form: Form
   /** Real values, all of which must be taken: mutations of them get past the first checks. */

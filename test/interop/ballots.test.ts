@@ -1,7 +1,7 @@
 /** Ballots in both directions: the official tool takes ours, and we take the official tool's. */
 import { strict as assert } from 'node:assert'
-import { toBase64, unwrap } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { toBase64, unwrap } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
 import {
   type Ballot,
   ballotId,
@@ -20,8 +20,7 @@ import {
   questionsJson,
   tracker,
   verifyBallot,
-} from '../../election/index.ts'
-import { inToolDirectory, requireBeleniosTool, type ToolDirectory } from '../support/belenios-tool.ts'
+} from '../../core/election/index.ts'
 import {
   aBallot,
   aQuestion,
@@ -31,6 +30,11 @@ import {
   type Voter,
   withAnswer,
 } from '../support/election/builders.ts'
+import {
+  inToolDirectory,
+  requireBeleniosTool,
+  type ToolDirectory,
+} from '../support/programs/belenios-tool.ts'
 
 /** Every shape of question that the protocol has: single and many answers, exact numbers, blank, all or nothing. */
 const QUESTIONS: readonly Question[] = [

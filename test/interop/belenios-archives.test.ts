@@ -3,10 +3,10 @@
  * demonstration scripts with homomorphic questions, and what the official server writes beyond the specification.
  */
 import { strict as assert } from 'node:assert'
-import { auditArchive, resultJson } from '../../election/index.ts'
-import { beleniosTool, inToolDirectory, requireBeleniosTool } from '../support/belenios-tool.ts'
+import { auditArchive, resultJson } from '../../core/election/index.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { runToolElection, type ToolElectionOptions } from '../support/election/tool-election.ts'
+import { beleniosTool, inToolDirectory, requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 const named = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `Answer ${index + 1}`)

@@ -3,17 +3,17 @@
  * and demo-mj, with smaller weights), and the tool accepts an archive of ours with questions of all types.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../base/index.ts'
 import { countNumbers } from '../../client/counting/index.ts'
-import { GENERATOR, multiply } from '../../crypto/index.ts'
-import { encryptNumbers } from '../../election/any/create-ballot.ts'
-import { encodeNumbers } from '../../election/any/numbers.ts'
-import { auditArchive, type QuestionOutcome } from '../../election/index.ts'
-import { inToolDirectory, requireBeleniosTool } from '../support/belenios-tool.ts'
+import { toHex } from '../../core/base/index.ts'
+import { GENERATOR, multiply } from '../../core/crypto/index.ts'
+import { encryptNumbers } from '../../core/election/any/create-ballot.ts'
+import { encodeNumbers } from '../../core/election/any/numbers.ts'
+import { auditArchive, type QuestionOutcome } from '../../core/election/index.ts'
 import { anArchiveOfAnyType } from '../support/election/any-election.ts'
 import { seeded } from '../support/election/builders.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { runToolElection, type ToolElectionOptions } from '../support/election/tool-election.ts'
+import { inToolDirectory, requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 /** Audits what the tool wrote, and returns its questions with their votes. */
 function audited(

@@ -1,15 +1,14 @@
 /** The threshold key ceremony between members who use the official tool and one who uses ours. */
 import { strict as assert } from 'node:assert'
-import { GENERATOR, multiply, multiplySecret } from '../../crypto/index.ts'
-import { openMessage } from '../../election/ceremony/share.ts'
+import { GENERATOR, multiply, multiplySecret } from '../../core/crypto/index.ts'
+import { openMessage } from '../../core/election/ceremony/share.ts'
 import {
   auditArchive,
   ceremonyKeys,
   coefficientBytes,
   coefficientPoints,
   type EncryptedShare,
-} from '../../election/index.ts'
-import { inToolDirectory, requireBeleniosTool } from '../support/belenios-tool.ts'
+} from '../../core/election/index.ts'
 import { seeded } from '../support/election/builders.ts'
 import { type MixedFaults, runMixedCeremony } from '../support/election/mixed-ceremony.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
@@ -20,6 +19,7 @@ import {
   parseOutput,
   parsePolynomial,
 } from '../support/election/tool-messages.ts'
+import { inToolDirectory, requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 const QUESTIONS = [{ answers: ['A', 'B', 'C'], min: 0, max: 2, question: 'Which?' }]
 

@@ -1,6 +1,6 @@
 /** Whole elections, made by the official tool and audited by us, and the other way round. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../base/index.ts'
+import { unwrap } from '../../core/base/index.ts'
 import {
   addToTally,
   auditArchive,
@@ -21,14 +21,14 @@ import {
   tallyJson,
   trusteesJson,
   writeArchive,
-} from '../../election/index.ts'
-import { inToolDirectory, requireBeleniosTool } from '../support/belenios-tool.ts'
+} from '../../core/election/index.ts'
 import { pack, rechained, rehashed, unpack } from '../support/election/archive-files.ts'
 import { aBallot, aQuestion, aVoter, SIX_CIPHERTEXTS, seeded } from '../support/election/builders.ts'
 import { aCeremony, type CeremonyOptions } from '../support/election/ceremony.ts'
 import { isContinuationByTool, refusedByTool } from '../support/election/oracle.ts'
 import { runToolElection, type ToolElectionOptions } from '../support/election/tool-election.ts'
 import { aBoard, appendDecryption, aWholeElection } from '../support/election/whole-election.ts'
+import { inToolDirectory, requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 const failed = (archive: Uint8Array): readonly string[] =>
   auditArchive(archive)

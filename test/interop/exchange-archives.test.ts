@@ -1,6 +1,6 @@
 /** An exchange and the election whose roll it makes, before the official tool. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../base/index.ts'
+import { toHex, unwrap } from '../../core/base/index.ts'
 import {
   type ArchiveEntry,
   type AuditReport,
@@ -8,11 +8,10 @@ import {
   createBallot,
   publicCredential,
   writeArchive,
-} from '../../election/index.ts'
-import { archiveTimestamp, boardEntries } from '../../ledger/index.ts'
-import { requireBeleniosTool } from '../support/belenios-tool.ts'
+} from '../../core/election/index.ts'
+import { archiveTimestamp, boardEntries } from '../../core/ledger/index.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
-import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../support/exchanges.ts'
+import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../support/ledger/exchanges.ts'
 import {
   aChain,
   aDecryption,
@@ -25,7 +24,8 @@ import {
   recordOf,
   seededRandom,
   type TestChain,
-} from '../support/ledger-builders.ts'
+} from '../support/ledger/ledger-builders.ts'
+import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 /** The audit of an archive that the official tool accepts, too. */
 async function auditOf(chain: TestChain, uuid: string): Promise<AuditReport> {

@@ -2,19 +2,18 @@
 import { strict as assert } from 'node:assert'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex } from '../../base/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import {
   type ArchiveEntry,
   auditArchive,
   ballotJson,
   type Question,
   writeArchive,
-} from '../../election/index.ts'
-import { archiveTimestamp, boardEntries } from '../../ledger/index.ts'
-import { inToolDirectory, requireBeleniosTool, type ToolDirectory } from '../support/belenios-tool.ts'
-import { aCeremonyRun } from '../support/ceremony-builders.ts'
-import { passDeadline } from '../support/ceremony-stage.ts'
+} from '../../core/election/index.ts'
+import { archiveTimestamp, boardEntries } from '../../core/ledger/index.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
+import { aCeremonyRun } from '../support/ledger/ceremony-builders.ts'
+import { passDeadline } from '../support/ledger/ceremony-stage.ts'
 import {
   aBallot,
   aChain,
@@ -32,8 +31,13 @@ import {
   recordOf,
   type TestChain,
   thresholdTrustees,
-} from '../support/ledger-builders.ts'
-import { aTalliedPoll } from '../support/polls.ts'
+} from '../support/ledger/ledger-builders.ts'
+import { aTalliedPoll } from '../support/ledger/polls.ts'
+import {
+  inToolDirectory,
+  requireBeleniosTool,
+  type ToolDirectory,
+} from '../support/programs/belenios-tool.ts'
 
 const QUESTIONS: readonly Question[] = [
   { question: 'Shall it be built?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 },

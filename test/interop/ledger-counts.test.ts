@@ -2,9 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { countNumbers } from '../../client/counting/index.ts'
 import { recordFigures } from '../../client/index.ts'
-import { methodExtra, type NumbersQuestion, type StatedMethod } from '../../election/any/index.ts'
-import { isNumbers } from '../../election/index.ts'
-import { requireBeleniosTool } from '../support/belenios-tool.ts'
+import { methodExtra, type NumbersQuestion, type StatedMethod } from '../../core/election/any/index.ts'
+import { isNumbers } from '../../core/election/index.ts'
 import { countByTool } from '../support/counting/tool-counts.ts'
 import {
   aChain,
@@ -15,8 +14,14 @@ import {
   extend,
   recordOf,
   thresholdTrustees,
-} from '../support/ledger-builders.ts'
-import { aLongDecryption, anAnyBallot, aShuffle, WITH_ALL_QUESTIONS } from '../support/mixing-builders.ts'
+} from '../support/ledger/ledger-builders.ts'
+import {
+  aLongDecryption,
+  anAnyBallot,
+  aShuffle,
+  WITH_ALL_QUESTIONS,
+} from '../support/ledger/mixing-builders.ts'
+import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 const ANSWERS = ['Ada', 'Bo', 'Cy']
 const BALLOTS = [

@@ -1,13 +1,13 @@
 /** nginx as the manual sets it up: before an enrolment desk, and before nodes. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { freePorts } from '../../cli/ports.ts'
-import { anEnrolmentDesk } from '../support/enrolment-desk.ts'
-import { forbiddenIn, type LoggedVoter } from '../support/forbidden-in-logs.ts'
-import { anIdentityProvider, logInByForm } from '../support/identity-provider.ts'
-import { anOpenEntry } from '../support/log-in-entries.ts'
-import { type Nginx, requireNginx, serverBlocks, startNginx } from '../support/nginx.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { freePorts } from '../../apps/cli/ports.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { anEnrolmentDesk } from '../support/enrolment/enrolment-desk.ts'
+import { forbiddenIn, type LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
+import { anIdentityProvider, logInByForm } from '../support/enrolment/identity-provider.ts'
+import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
+import { type Nginx, requireNginx, serverBlocks, startNginx } from '../support/programs/nginx.ts'
 
 /** Universities put long lists into their tokens. */
 const GROUPS = Array.from({ length: 300 }, (_, i) => `students of the department ${i}`)

@@ -1,9 +1,9 @@
 /** The plain verifier gets only bytes that the product made. It shares no code with the product. */
 import { strict as assert } from 'node:assert'
-import { concat, toHex, unwrap, utf8 } from '../../base/index.ts'
-import { GENERATOR, hashToScalar, modOrder, pointToHex, sha256 } from '../../crypto/index.ts'
-import { anyDecryptionJson } from '../../election/any/index.ts'
-import { proveFactors } from '../../election/index.ts'
+import { concat, toHex, unwrap, utf8 } from '../../core/base/index.ts'
+import { GENERATOR, hashToScalar, modOrder, pointToHex, sha256 } from '../../core/crypto/index.ts'
+import { anyDecryptionJson } from '../../core/election/any/index.ts'
+import { proveFactors } from '../../core/election/index.ts'
 import {
   type Block,
   decodeTransaction,
@@ -15,17 +15,16 @@ import {
   proveElection,
   type Transaction,
   transactionsRoot,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { type CertifiedHead, encodeCertifiedBlock } from '../../network/index.ts'
 import { Refusal } from '../plain-verifier/basics.ts'
 import { type Evidence, verify } from '../plain-verifier/verify.ts'
-import { importsOf } from '../support/architecture-rules.ts'
-import { shareOf } from '../support/ceremony-builders.ts'
-import { aCertifiedBlock, certify, flipped, sent } from '../support/certified-peers.ts'
+import { aCertifiedBlock, certify, flipped, sent } from '../support/client/certified-peers.ts'
 import { rehashed, unpack } from '../support/election/archive-files.ts'
 import { aFalseDecryption } from '../support/election/false-factors.ts'
-import { anyBeleniosOf, recordOf, secretOf, seededRandom, signed } from '../support/ledger-builders.ts'
-import { answersOf } from '../support/mixing-builders.ts'
+import { shareOf } from '../support/ledger/ceremony-builders.ts'
+import { anyBeleniosOf, recordOf, secretOf, seededRandom, signed } from '../support/ledger/ledger-builders.ts'
+import { answersOf } from '../support/ledger/mixing-builders.ts'
 import {
   anEmptyElection,
   aRankedElection,
@@ -33,8 +32,9 @@ import {
   type Held,
   withBoard,
   withRecord,
-} from '../support/plain-evidence.ts'
-import { sourceFiles } from '../support/source-files.ts'
+} from '../support/ledger/plain-evidence.ts'
+import { importsOf } from '../support/source/architecture-rules.ts'
+import { sourceFiles } from '../support/source/source-files.ts'
 
 /** Answers to the two questions of the weighted election. */
 const BLANK = [

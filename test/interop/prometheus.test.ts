@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { ALERTS, promtool, requirePrometheus } from '../support/prometheus.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
-import { DASHBOARD_FILES, expressionsIn } from '../support/watching.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { DASHBOARD_FILES, expressionsIn } from '../support/node/watching.ts'
+import { ALERTS, promtool, requirePrometheus } from '../support/programs/prometheus.ts'
 
 describe('promtool', function () {
   this.timeout(60_000)

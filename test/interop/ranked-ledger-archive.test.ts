@@ -1,9 +1,8 @@
 /** Elections with lists, rankings and grades that the ledger ran, before the official tool. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../base/index.ts'
-import { type AnyQuestion, type ArchiveEntry, auditArchive, writeArchive } from '../../election/index.ts'
-import { archiveTimestamp, boardEntries, resultOf, type Transaction } from '../../ledger/index.ts'
-import { requireBeleniosTool } from '../support/belenios-tool.ts'
+import { toHex } from '../../core/base/index.ts'
+import { type AnyQuestion, type ArchiveEntry, auditArchive, writeArchive } from '../../core/election/index.ts'
+import { archiveTimestamp, boardEntries, resultOf, type Transaction } from '../../core/ledger/index.ts'
 import { isContinuationByTool, refusedByTool } from '../support/election/oracle.ts'
 import {
   aChain,
@@ -16,7 +15,7 @@ import {
   recordOf,
   type TestChain,
   thresholdTrustees,
-} from '../support/ledger-builders.ts'
+} from '../support/ledger/ledger-builders.ts'
 import {
   ALL_TYPES,
   aLongDecryption,
@@ -24,7 +23,8 @@ import {
   answersOf,
   aShuffle,
   WITH_ALL_QUESTIONS,
-} from '../support/mixing-builders.ts'
+} from '../support/ledger/mixing-builders.ts'
+import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 const GRADES: AnyQuestion = {
   type: 'NonHomomorphic',

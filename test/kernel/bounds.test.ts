@@ -1,9 +1,9 @@
 /**
- * The bounds that make the kernel's limb operations safe (`crypto/kernel/assembly/field.ts`), checked at every operation: a build of the
+ * The bounds that make the kernel's limb operations safe (`core/crypto/kernel/assembly/field.ts`), checked at every operation: a build of the
  * kernel that stops where one is passed runs all that is promised of the arithmetic.
  */
-import { createKernelArithmetic } from '../../crypto/kernel/kernel-arithmetic.ts'
-import { KernelMemory } from '../../crypto/kernel/memory.ts'
+import { createKernelArithmetic } from '../../core/crypto/kernel/kernel-arithmetic.ts'
+import { KernelMemory } from '../../core/crypto/kernel/memory.ts'
 import { compileKernel, HARDLY_OPTIMISED } from '../../scripts/build-kernel.ts'
 import { arithmeticSuite } from '../contract/arithmetic-suite.ts'
 import { proofBatchSuite } from '../contract/proof-batch-suite.ts'

@@ -1,13 +1,13 @@
 /**
- * The field arithmetic of each build of the kernel against BigInt, at the edges of what its limbs may hold (`crypto/kernel/assembly/field.ts`):
+ * The field arithmetic of each build of the kernel against BigInt, at the edges of what its limbs may hold (`core/crypto/kernel/assembly/field.ts`):
  * the source is compiled with that file as its entry, so that limbs can be written as they are, and with all bounds checked.
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { createKernelArithmetic } from '../../crypto/kernel/kernel-arithmetic.ts'
-import { KERNEL_KINDS, type KernelKind } from '../../crypto/kernel/kinds.ts'
-import { createKernelMemory, KernelMemory } from '../../crypto/kernel/memory.ts'
-import { isSound } from '../../crypto/self-test.ts'
+import { createKernelArithmetic } from '../../core/crypto/kernel/kernel-arithmetic.ts'
+import { KERNEL_KINDS, type KernelKind } from '../../core/crypto/kernel/kinds.ts'
+import { createKernelMemory, KernelMemory } from '../../core/crypto/kernel/memory.ts'
+import { isSound } from '../../core/crypto/self-test.ts'
 import { compileKernel, HARDLY_OPTIMISED } from '../../scripts/build-kernel.ts'
 
 const P = 2n ** 255n - 19n

@@ -66,4 +66,4 @@ export type {
   UnsignedAnyBallot,
   UnsignedBallot,
   WeightedBallot,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'

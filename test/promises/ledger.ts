@@ -86,4 +86,4 @@ export type {
   ValidatorsProof,
   VersionRules,
   WholeBlock,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'

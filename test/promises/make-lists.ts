@@ -7,7 +7,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Command } from 'commander'
-import { type ReleaseName, releasedDirectory, releasedProgram } from '../support/released.ts'
+import { type ReleaseName, releasedDirectory, releasedProgram } from '../support/releases/released.ts'
 import type { ReleasedCommand } from './released.ts'
 
 const name = process.argv[2] as ReleaseName
@@ -41,8 +41,8 @@ function namesIn(file: string): readonly string[] {
 }
 
 const ENTRIES = [
-  ['election', 'node/election', 'election/index', 'election'],
-  ['ledger', 'node/ledger', 'ledger/index', 'ledger'],
+  ['election', 'node/election', 'core/election/index', 'election'],
+  ['ledger', 'node/ledger', 'core/ledger/index', 'ledger'],
   ['consensus', 'node/consensus', 'consensus/index', 'consensus'],
   ['client', 'node/client', 'client/programs', 'client'],
   ['client (browser)', 'browser/client', 'client/pages', 'client-in-pages'],
@@ -53,7 +53,10 @@ for (const [entry, built, source, pinned] of ENTRIES) {
   const values = Object.keys(await import(at(`dist/library/${built}.js`)))
   exported[entry] = values
   const file = join(import.meta.dirname, `${pinned}.ts`)
-  const types = namesIn(at(`dist/library/types/${source}.d.ts`)).filter((one) => !values.includes(one))
+  // The pinned releases have no folder core/.
+  const types = namesIn(at(`dist/library/types/${source.replace('core/', '')}.d.ts`)).filter(
+    (one) => !values.includes(one),
+  )
   const all = [...new Set([...namesIn(file), ...types])].sort()
   const head = `/** The types that releases exported from \`psephos/${entry}\`. The type checker finds a missing one. */`
   writeFileSync(file, `${head}\nexport type { ${all.join(', ')} } from '../../${source}.ts'\n`)

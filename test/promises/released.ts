@@ -4,7 +4,7 @@
  * in the files beside this one.
  */
 import { readFileSync } from 'node:fs'
-import type { ReleaseName } from '../support/released.ts'
+import type { ReleaseName } from '../support/releases/released.ts'
 
 /** A command with its arguments and options, as `--help` shows them. */
 export interface ReleasedCommand {

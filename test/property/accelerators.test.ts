@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { unwrap } from '../../base/index.ts'
-import { GENERATOR } from '../../crypto/index.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { GENERATOR } from '../../core/crypto/index.ts'
 import {
   accelerateBallot,
   acceleratorBytes,
@@ -9,7 +9,7 @@ import {
   type Election,
   verifyBallot,
   verifySentBallots,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { anAcceleratedBallot, asSent, pointsOf, TOOLS, withPoint } from '../support/election/accelerated.ts'
 import { anElection, aVoter, TORSION_POINTS } from '../support/election/builders.ts'
 import { withSignaturePoint } from '../support/election/false-accelerators.ts'

@@ -1,10 +1,10 @@
 /** Every fast path gets the same hostile elections and ballots, and must decide like plain arithmetic on one ballot. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { fromUtf8, toHex, utf8 } from '../../base/index.ts'
-import { type Arithmetic, sha256 } from '../../crypto/index.ts'
-import { createPlainArithmetic } from '../../crypto/plain-arithmetic.ts'
-import { ballotPlan, ballotValues, isRecord, planBallots } from '../../election/batch-plan.ts'
+import { fromUtf8, toHex, utf8 } from '../../core/base/index.ts'
+import { type Arithmetic, sha256 } from '../../core/crypto/index.ts'
+import { createPlainArithmetic } from '../../core/crypto/plain-arithmetic.ts'
+import { ballotPlan, ballotValues, isRecord, planBallots } from '../../core/election/batch-plan.ts'
 import {
   accelerateBallot,
   type Ballot,
@@ -20,7 +20,7 @@ import {
   verifyAnyBallots,
   verifyBallots,
   verifySentBallots,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { seeded } from '../support/election/builders.ts'
 import {
   aHostileElection,
@@ -29,7 +29,7 @@ import {
   otherRecords,
   otherTexts,
 } from '../support/election/hostile.ts'
-import { everyKernel } from '../support/kernels.ts'
+import { everyKernel } from '../support/election/kernels.ts'
 
 const PLAIN = createPlainArithmetic()
 const KERNELS = await everyKernel()

@@ -5,9 +5,9 @@
 import { strict as assert } from 'node:assert'
 import { randomInt } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { type Refusal, type Result, toHex, unwrap } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { ballotId, compareCredentials, type RollEntry } from '../../election/index.ts'
+import { type Refusal, type Result, toHex, unwrap } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
+import { ballotId, compareCredentials, type RollEntry } from '../../core/election/index.ts'
 import {
   type BallotQuestion,
   decodeBallotProof,
@@ -30,7 +30,7 @@ import {
   verifyElection,
   verifyNoElections,
   verifySummary,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import {
   aBallot,
   aChain,
@@ -41,7 +41,7 @@ import {
   cast,
   extend,
   recordOf,
-} from '../support/ledger-builders.ts'
+} from '../support/ledger/ledger-builders.ts'
 
 const VOTERS = 7
 /** Answers have 60,000 bytes, and the same fields again and again: one byte in so many is changed. */

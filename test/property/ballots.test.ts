@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { equalBytes, unwrap } from '../../base/index.ts'
-import { combination, GENERATOR, multiply, ORDER } from '../../crypto/index.ts'
+import { equalBytes, unwrap } from '../../core/base/index.ts'
+import { combination, GENERATOR, multiply, ORDER } from '../../core/crypto/index.ts'
 import {
   ballotJson,
   createBallot,
@@ -12,9 +12,9 @@ import {
   parseQuestions,
   type Question,
   verifyBallot,
-} from '../../election/index.ts'
-import { isWellFormed } from '../../election/json.ts'
-import { ANY_CHARACTER } from '../support/any-character.ts'
+} from '../../core/election/index.ts'
+import { isWellFormed } from '../../core/election/json.ts'
+import { ANY_CHARACTER } from '../support/basics/any-character.ts'
 import { aBallot, anElection, aVoter, seeded } from '../support/election/builders.ts'
 
 const aRandomQuestion: fc.Arbitrary<Question> = fc

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { unwrap } from '../../base/index.ts'
-import { GENERATOR, IDENTITY, modOrder, multiply, ORDER } from '../../crypto/index.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { GENERATOR, IDENTITY, modOrder, multiply, ORDER } from '../../core/crypto/index.ts'
 import {
   combinedCoefficients,
   createComplaint,
@@ -26,7 +26,7 @@ import {
   verifyMemberKey,
   verifyPublicPolynomial,
   verifyTrustees,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { seeded } from '../support/election/builders.ts'
 import { ceremonyMembers, honestShare, type Members, sharePlace } from '../support/election/ceremony.ts'
 import { channelText, sealedTo, signedText } from '../support/election/cheating-dealer.ts'

@@ -8,10 +8,10 @@ import {
   VectorCompositeType,
 } from '@chainsafe/ssz'
 import fc from 'fast-check'
-import { equalBytes } from '../../base/index.ts'
-import { ORDER } from '../../crypto/index.ts'
-import { type Ballot, decodeBallot, encodeBallot } from '../../election/index.ts'
-import { MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from '../../election/limits.ts'
+import { equalBytes } from '../../core/base/index.ts'
+import { ORDER } from '../../core/crypto/index.ts'
+import { type Ballot, decodeBallot, encodeBallot } from '../../core/election/index.ts'
+import { MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from '../../core/election/limits.ts'
 
 /** docs/protocol.md's compact form, by the library alone. */
 const PROOF = new ContainerType({ challenge: new UintBigintType(32), response: new UintBigintType(32) })

@@ -5,14 +5,14 @@ import { equivocator, type SharedMemory } from '../support/consensus/adversaries
 import { silent } from '../support/consensus/adversaries/silent.ts'
 import { usurper } from '../support/consensus/adversaries/usurper.ts'
 import { Violation } from '../support/consensus/checker.ts'
-import { dice } from '../support/consensus/random.ts'
 import {
   type Adversary,
   createNetwork,
   type Faults,
   type Network,
   type NetworkOptions,
-} from '../support/consensus-network.ts'
+} from '../support/consensus/consensus-network.ts'
+import { dice } from '../support/consensus/random.ts'
 
 /** Another mixture of faults for each seed: too many of one kind hide what another would show. */
 function faultsOf(seed: number): Faults {

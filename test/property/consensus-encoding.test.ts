@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { toHex } from '../../base/index.ts'
 import {
   decodeCertificate,
   decodeEvidence,
@@ -21,6 +20,7 @@ import {
   type StatementOf,
   statementBytes,
 } from '../../consensus/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import { NETWORK } from '../support/consensus/builders.ts'
 
 /** Plain objects only, as decoders give them. */

@@ -13,7 +13,7 @@ import {
   readArchive,
   trusteesJson,
   writeArchive,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { pack, rehashed, unpack } from '../support/election/archive-files.ts'
 import { SIX_CIPHERTEXTS } from '../support/election/builders.ts'
 import { rememberingVerifier } from '../support/election/remembering-verifier.ts'

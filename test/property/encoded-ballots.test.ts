@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { concat, unwrap } from '../../base/index.ts'
-import { ORDER } from '../../crypto/index.ts'
+import { concat, unwrap } from '../../core/base/index.ts'
+import { ORDER } from '../../core/crypto/index.ts'
 import {
   accelerateBallot,
   addBallots,
@@ -14,7 +14,7 @@ import {
   encodeBallot,
   encodeTally,
   verifyAnyBallots,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { aBallot, anElection, aVoter } from '../support/election/builders.ts'
 import { aCase, DAMAGE } from '../support/election/random-ballots.ts'
 

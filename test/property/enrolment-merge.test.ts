@@ -1,8 +1,14 @@
 /** Searches for ways in which one desk of three, with helpers, harms voters who log in at honest desks. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { type Cheat, type Outcome, type Plan, play, type Step } from '../support/cheating-enrolment.ts'
-import { anEnrolment, DESKS, type TestEnrolment } from '../support/merged-desks.ts'
+import {
+  type Cheat,
+  type Outcome,
+  type Plan,
+  play,
+  type Step,
+} from '../support/enrolment/cheating-enrolment.ts'
+import { anEnrolment, DESKS, type TestEnrolment } from '../support/enrolment/merged-desks.ts'
 
 const VOTERS = ['ada', 'ben']
 const HELPER = fc.constantFrom('eve', 'max')

@@ -1,8 +1,14 @@
 /** Searches for harm that the report does not show, if voters log in at the one desk of three that cheats. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { type Cheat, type Outcome, type Plan, play, type Step } from '../support/cheating-enrolment.ts'
-import { anEnrolment, type TestEnrolment } from '../support/merged-desks.ts'
+import {
+  type Cheat,
+  type Outcome,
+  type Plan,
+  play,
+  type Step,
+} from '../support/enrolment/cheating-enrolment.ts'
+import { anEnrolment, type TestEnrolment } from '../support/enrolment/merged-desks.ts'
 
 const VOTERS = ['ada', 'ben']
 /** With a voter's name, the desk uses a further log-in of that voter. */

@@ -4,7 +4,6 @@
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { toHex } from '../../base/index.ts'
 import {
   type Evidence,
   MAX_HEIGHT,
@@ -15,8 +14,9 @@ import {
   type ValidatorSet,
   verifyEvidence,
 } from '../../consensus/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { signedStatements } from '../../ledger/evidence-ssz.ts'
+import { toHex } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
+import { signedStatements } from '../../core/ledger/governance/evidence-ssz.ts'
 import {
   buildBlock,
   checkTransaction,
@@ -26,10 +26,10 @@ import {
   STATEMENT_CONTENT_BYTES,
   type Transaction,
   verifyTransaction,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { evidenceTransaction } from '../../node/agreement/evidence.ts'
-import { evidenceAgainst } from '../support/evidence-builders.ts'
-import { aChain, inputsOf, keyOf, signAs } from '../support/ledger-builders.ts'
+import { evidenceAgainst } from '../support/ledger/evidence-builders.ts'
+import { aChain, inputsOf, keyOf, signAs } from '../support/ledger/ledger-builders.ts'
 
 const NAMES = ['validator 1', 'validator 2'] as const
 const VALIDATORS: ValidatorSet = { keys: NAMES.map(keyOf) }

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { RPC } from '@chainsafe/libp2p-gossipsub/message'
 import fc from 'fast-check'
-import { fieldsOf } from '../../network/gossip-fields.ts'
+import { fieldsOf } from '../../network/gossip/gossip-fields.ts'
 
 /** Numbers, some of them padded. */
 const number = fc.constantFrom(

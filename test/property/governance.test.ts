@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { toHex, unwrap } from '../../base/index.ts'
+import { toHex, unwrap } from '../../core/base/index.ts'
 import {
   buildBlock,
   executeBlock,
@@ -14,10 +14,10 @@ import {
   type Transaction,
   type TransactionOf,
   transactionId,
-} from '../../ledger/index.ts'
-import { evidenceAgainst } from '../support/evidence-builders.ts'
-import { aMotion, anApproval, NEXT_RELEASE } from '../support/governance-builders.ts'
-import { aChain, aGenesis, commit, inputsOf, type TestChain } from '../support/ledger-builders.ts'
+} from '../../core/ledger/index.ts'
+import { evidenceAgainst } from '../support/ledger/evidence-builders.ts'
+import { aMotion, anApproval, NEXT_RELEASE } from '../support/ledger/governance-builders.ts'
+import { aChain, aGenesis, commit, inputsOf, type TestChain } from '../support/ledger/ledger-builders.ts'
 
 const NOTICE = 3
 const RELEASE = { ...NEXT_RELEASE, versions: [0, 1, 2, 3].flatMap(() => NEXT_RELEASE.versions[0]!) }

@@ -1,11 +1,11 @@
 /** That boards only grow: proved for every pair of sizes, and shown to be false wherever it is (T25). */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { toHex, unwrap } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { type BoardSize, type GrowthProof, verifyExtends } from '../../ledger/index.ts'
-import { BOARD_DEPTH } from '../../ledger/limits.ts'
-import { type ListTree, listBranch, listOf, listRoot, valueAt } from '../../ledger/list-tree.ts'
+import { toHex, unwrap } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
+import { type BoardSize, type GrowthProof, verifyExtends } from '../../core/ledger/index.ts'
+import { BOARD_DEPTH } from '../../core/ledger/limits.ts'
+import { type ListTree, listBranch, listOf, listRoot, valueAt } from '../../core/ledger/state/list-tree.ts'
 
 const id = (name: string | number): Uint8Array => sha256(`ballot ${name}`)
 const ids = (count: number): readonly Uint8Array[] => Array.from({ length: count }, (_, i) => id(i))

@@ -1,8 +1,8 @@
 /** The commitment to a set of ids against one made plainly, and proofs that an id is not in it. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { compareBytes, concat, toHex, utf8 } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { compareBytes, concat, toHex, utf8 } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
 import {
   type AbsenceProof,
   EMPTY_TRIE,
@@ -13,7 +13,7 @@ import {
   trieRoot,
   withId,
   withIds,
-} from '../../ledger/id-trie.ts'
+} from '../../core/ledger/state/id-trie.ts'
 
 /** The definition, from all ids at once: their hexadecimal digits say where each goes. */
 function plainRoot(ids: readonly string[], level = 0): Uint8Array {

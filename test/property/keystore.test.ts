@@ -1,7 +1,7 @@
 /** Keystores of any key under any passphrase, and what is left of them after a change. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { unwrap } from '../../base/index.ts'
+import { unwrap } from '../../core/base/index.ts'
 import { systemRandom } from '../../node/index.ts'
 import {
   decodeKeystore,

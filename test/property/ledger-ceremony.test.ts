@@ -5,9 +5,9 @@
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { toHex, unwrap } from '../../base/index.ts'
-import { coefficientPoints, encodeTrusteeCertificate } from '../../election/index.ts'
-import { decodeCeremony, encodeCeremony } from '../../ledger/ceremony-ssz.ts'
+import { toHex, unwrap } from '../../core/base/index.ts'
+import { coefficientPoints, encodeTrusteeCertificate } from '../../core/election/index.ts'
+import { decodeCeremony, encodeCeremony } from '../../core/ledger/ceremony/ceremony-ssz.ts'
 import {
   allTrustees,
   buildBlock,
@@ -18,9 +18,15 @@ import {
   loadState,
   stateRoot,
   type Transaction,
-} from '../../ledger/index.ts'
-import type { Attempt } from '../support/ceremony-builders.ts'
-import { certificateOf, dealingWith, keyWith, revealed, stepBy } from '../support/ceremony-forgeries.ts'
+} from '../../core/ledger/index.ts'
+import type { Attempt } from '../support/ledger/ceremony-builders.ts'
+import {
+  certificateOf,
+  dealingWith,
+  keyWith,
+  revealed,
+  stepBy,
+} from '../support/ledger/ceremony-forgeries.ts'
 import {
   aStage,
   assertTallied,
@@ -38,8 +44,8 @@ import {
   stageCeremony,
   stageRecord,
   vote,
-} from '../support/ceremony-stage.ts'
-import { commit, inputsOf, seededRandom } from '../support/ledger-builders.ts'
+} from '../support/ledger/ceremony-stage.ts'
+import { commit, inputsOf, seededRandom } from '../support/ledger/ledger-builders.ts'
 
 type Step = 'certificates' | 'commitments' | 'dealings' | 'keys'
 

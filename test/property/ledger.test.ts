@@ -4,8 +4,8 @@
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { equalBytes, toHex, unwrap } from '../../base/index.ts'
-import { ballotId } from '../../election/index.ts'
+import { equalBytes, toHex, unwrap } from '../../core/base/index.ts'
+import { ballotId } from '../../core/election/index.ts'
 import {
   buildBlock,
   decodeTransaction,
@@ -16,7 +16,7 @@ import {
   stateRoot,
   type Transaction,
   type TransactionOf,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import {
   aBallot,
   aChain,
@@ -31,7 +31,7 @@ import {
   inputsOf,
   recordOf,
   type TestChain,
-} from '../support/ledger-builders.ts'
+} from '../support/ledger/ledger-builders.ts'
 
 const VOTERS = 4
 const WEIGHTS = [1n, 10n, 100n, 1000n]

@@ -1,17 +1,17 @@
 /** Steps and ways of a light client, over random chains and against everything that faulty validators can sign. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { unwrap } from '../../base/index.ts'
 import { genesisTrusted, sentLightBlock, trustedFrom } from '../../client/light/block.ts'
 import { climb } from '../../client/light/climb.ts'
 import { verifyStep } from '../../client/light/verify.ts'
 import { maxFaulty } from '../../consensus/index.ts'
-import { validatorsRoot } from '../../ledger/index.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { validatorsRoot } from '../../core/ledger/index.ts'
 import { encodeLightBlock } from '../../network/index.ts'
-import { hexBytes } from '../support/certified-peers.ts'
+import { keyOf } from '../support/basics/parties.ts'
+import { hexBytes } from '../support/client/certified-peers.ts'
 import { aLightChain, aSignedHeader, type LightChain } from '../support/light/chain.ts'
 import { honestAnswer } from '../support/light/peers.ts'
-import { keyOf } from '../support/parties.ts'
 
 const LENGTH = 24
 const POOL = Array.from({ length: 9 }, (_, i) => `member ${i}`)

@@ -2,7 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { ByteVectorType, ListCompositeType } from '@chainsafe/ssz'
 import fc from 'fast-check'
-import { toHex } from '../../base/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { NO_VOTERS, voterAt, votersFrom, withVoters } from '../../core/ledger/roll/voter-places.ts'
 import {
   type ListTree,
   listRoot,
@@ -10,8 +11,7 @@ import {
   withValues,
   withValuesFrom,
   zeroList,
-} from '../../ledger/list-tree.ts'
-import { NO_VOTERS, voterAt, votersFrom, withVoters } from '../../ledger/voter-places.ts'
+} from '../../core/ledger/state/list-tree.ts'
 
 /** Four pages. */
 const DEPTH = 7

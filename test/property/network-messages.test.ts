@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import type { Result } from '../../base/index.ts'
+import type { Result } from '../../core/base/index.ts'
 import * as network from '../../network/index.ts'
 
 const bytes = (maxLength: number): fc.Arbitrary<Uint8Array> => fc.uint8Array({ maxLength })

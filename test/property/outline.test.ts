@@ -1,7 +1,7 @@
 /** Outlines of records: whatever fields are asked for in whatever phase, those are proved, and nothing that was changed is taken. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { toHex, unwrap } from '../../base/index.ts'
+import { toHex, unwrap } from '../../core/base/index.ts'
 import {
   decodeSummaryProof,
   encodeSummaryProof,
@@ -12,9 +12,15 @@ import {
   type State,
   stateRoot,
   verifyOutline,
-} from '../../ledger/index.ts'
-import { rootOfFields } from '../../ledger/outline.ts'
-import { DRAFT_FIELDS, decodeRecord, draftCodec, RECORD_FIELDS, recordRoot } from '../../ledger/record.ts'
+} from '../../core/ledger/index.ts'
+import { rootOfFields } from '../../core/ledger/proofs/outline.ts'
+import {
+  DRAFT_FIELDS,
+  decodeRecord,
+  draftCodec,
+  RECORD_FIELDS,
+  recordRoot,
+} from '../../core/ledger/state/record.ts'
 import {
   aBallot,
   aChain,
@@ -27,7 +33,7 @@ import {
   closeElection,
   extend,
   recordOf,
-} from '../support/ledger-builders.ts'
+} from '../support/ledger/ledger-builders.ts'
 
 const FIELDS: readonly OutlineField[] = Object.keys({ ...RECORD_FIELDS, ...DRAFT_FIELDS }) as OutlineField[]
 const { uuid } = aDraft({ administratorName: 'Ada' })

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { fromUtf8, toHex, unwrap, utf8 } from '../../base/index.ts'
+import { fromUtf8, toHex, unwrap, utf8 } from '../../core/base/index.ts'
 import {
   type Arithmetic,
   decodeCoordinates,
@@ -10,11 +10,11 @@ import {
   multiplySecret,
   ORDER,
   randomScalar,
-} from '../../crypto/index.ts'
-import { withPlainBatch } from '../../crypto/plain-batch.ts'
-import { accelerateBallot } from '../../election/accelerator.ts'
-import { ballotText, statementTexts } from '../../election/answer-proofs.ts'
-import { ballotPlan } from '../../election/batch-plan.ts'
+} from '../../core/crypto/index.ts'
+import { withPlainBatch } from '../../core/crypto/plain-batch.ts'
+import { accelerateBallot } from '../../core/election/accelerator.ts'
+import { ballotText, statementTexts } from '../../core/election/answer-proofs.ts'
+import { ballotPlan } from '../../core/election/batch-plan.ts'
 import {
   type Ballot,
   ballotJson,
@@ -23,8 +23,8 @@ import {
   parseBallot,
   signBallot,
   verifyBallot,
-} from '../../election/index.ts'
-import { addBallots, emptyTally, tallyPoints } from '../../election/tally.ts'
+} from '../../core/election/index.ts'
+import { addBallots, emptyTally, tallyPoints } from '../../core/election/tally.ts'
 import {
   aBallot,
   anElection,
@@ -34,9 +34,9 @@ import {
   TORSION_POINTS,
   withTorsion,
 } from '../support/election/builders.ts'
+import { everyKernel } from '../support/election/kernels.ts'
 import { proveDisjunction } from '../support/election/prove-disjunction.ts'
 import { aCase, anAnswer, DAMAGE } from '../support/election/random-ballots.ts'
-import { everyKernel } from '../support/kernels.ts'
 
 const KERNELS: readonly Arithmetic[] = [...(await everyKernel()).values()]
 

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { kernelBinaries } from '../../scripts/build-kernel.ts'
-import { ROOT } from '../support/source-files.ts'
+import { ROOT } from '../support/source/source-files.ts'
 
 describe('the kernel in the repository', () => {
   it('is what its source compiles to (else: npm run build:kernel)', async function () {

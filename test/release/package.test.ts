@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
 import { requireBuild } from '../e2e/processes.ts'
-import { ROOT } from '../support/source-files.ts'
+import { ROOT } from '../support/source/source-files.ts'
 
 /** Everything that a user of the package gets, and nobody else's things. */
 const CONTENT = ['ARCHITECTURE.md', 'LICENSE', 'README.md', 'dist', 'docs', 'ops', 'package.json']

@@ -7,8 +7,8 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { brotliDecompressSync } from 'node:zlib'
 import { requireBuild } from '../e2e/processes.ts'
-import { ROOT, SOURCE_FOLDERS } from '../support/source-files.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { ROOT, SOURCE_FOLDERS } from '../support/source/source-files.ts'
 
 const BUILD = `
 import { buildPages } from './scripts/build/pages.ts'

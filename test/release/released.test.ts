@@ -2,11 +2,11 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap } from '../../base/index.ts'
+import { unwrap } from '../../core/base/index.ts'
 import { MAIN, psephosJson, requireBuild } from '../e2e/processes.ts'
 import { anOpenElection, aStartedTown, DRAFT, type Prepared, someOffices, type Town } from '../e2e/town.ts'
-import { requireReleased } from '../support/released.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { requireReleased } from '../support/releases/released.ts'
 
 /** An election is open so long, in seconds: for a few ballots, each from a process that takes a second or two to start. */
 const OPEN_FOR = 30

@@ -4,7 +4,7 @@
  */
 import { renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 
 const START = Date.parse('2026-06-01T00:00:00Z')
 const HOOK = new URL('./shifted-date.mjs', import.meta.url)

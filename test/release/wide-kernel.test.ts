@@ -3,10 +3,10 @@ import { execFile } from 'node:child_process'
 import { cp, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { WIDE_KERNEL_FILE } from '../../crypto/kernel/wide-kernel.ts'
+import { WIDE_KERNEL_FILE } from '../../core/crypto/kernel/wide-kernel.ts'
 import { ROOT } from '../../scripts/build/settings.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aWholeElection } from '../support/election/whole-election.ts'
-import { inTemporaryDirectory } from '../support/temporary-directory.ts'
 
 /** Makes a process name the libraries that it has loaded when it ends. */
 const NAMING = "process.on('exit', () => console.error(process.report.getReport().sharedObjects.join()))"

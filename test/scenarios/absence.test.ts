@@ -1,9 +1,9 @@
 /** Validators that are away, and what the others do without them. */
 import { strict as assert } from 'node:assert'
 import { decodeEnvelope } from '../../network/index.ts'
-import { aCollectedLog } from '../support/collected-log.ts'
-import { withFaults } from '../support/faulty-transport.ts'
-import { seededRandom } from '../support/ledger-builders.ts'
+import { seededRandom } from '../support/ledger/ledger-builders.ts'
+import { withFaults } from '../support/network/faulty-transport.ts'
+import { aCollectedLog } from '../support/node/collected-log.ts'
 import {
   aNodeNetwork,
   anOpenElection,
@@ -11,7 +11,7 @@ import {
   castThrough,
   leastHeight,
   nameOf,
-} from '../support/node-network.ts'
+} from '../support/node/node-network.ts'
 
 describe('absent validators', function () {
   this.timeout(120_000)

@@ -1,12 +1,12 @@
 /** Faulty validators and lying peers, performed against whole nodes. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../base/index.ts'
 import { type Certificate, decodeMessage, proposerOf } from '../../consensus/index.ts'
-import { type Ballot, ballotId } from '../../election/index.ts'
-import { type Block, blockId, isOnBoard } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { type Ballot, ballotId } from '../../core/election/index.ts'
+import { type Block, blockId, isOnBoard } from '../../core/ledger/index.ts'
 import { decodeEnvelope, encodeStatus, type Transport } from '../../network/index.ts'
-import { aCertificate, aForgedBlock, aProposal, certified } from '../support/forged-blocks.ts'
-import { aBallot, cast, privateKeyOf } from '../support/ledger-builders.ts'
+import { aCertificate, aForgedBlock, aProposal, certified } from '../support/ledger/forged-blocks.ts'
+import { aBallot, cast, privateKeyOf } from '../support/ledger/ledger-builders.ts'
 import {
   aNodeNetwork,
   anOpenElection,
@@ -15,7 +15,7 @@ import {
   leastHeight,
   type NodeNetwork,
   nameOf,
-} from '../support/node-network.ts'
+} from '../support/node/node-network.ts'
 
 /** Prepares and commits heard for each block id. */
 function heardVotes(transport: Transport): Map<string, number> {

@@ -1,13 +1,13 @@
 /** Blocks travel by reference: what a validator lacks it fetches, and what nobody has does not become final. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../base/index.ts'
 import { decodeMessage, encodeMessage, proposerOf, statementBytes } from '../../consensus/index.ts'
-import { sign } from '../../crypto/index.ts'
-import { blockId, decodeReferring, encodeBlock, identified } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { sign } from '../../core/crypto/index.ts'
+import { blockId, decodeReferring, encodeBlock, identified } from '../../core/ledger/index.ts'
 import { decodeEnvelope, encodeEnvelope } from '../../network/index.ts'
-import { withFaults } from '../support/faulty-transport.ts'
-import { aForgedBlock } from '../support/forged-blocks.ts'
-import { aBallot, cast, privateKeyOf } from '../support/ledger-builders.ts'
+import { aForgedBlock } from '../support/ledger/forged-blocks.ts'
+import { aBallot, cast, privateKeyOf } from '../support/ledger/ledger-builders.ts'
+import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aNodeNetwork,
   anOpenElection,
@@ -16,7 +16,7 @@ import {
   leastHeight,
   type NodeNetwork,
   nameOf,
-} from '../support/node-network.ts'
+} from '../support/node/node-network.ts'
 
 const WITHHOLDER = 3
 const N = 4

@@ -3,16 +3,16 @@
  * alone: one block a height, one state, no correct validator that contradicts itself, and a chain that goes on.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../base/index.ts'
 import { decodeMessage, type StatementKind } from '../../consensus/index.ts'
-import type { ElectionRecord } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import type { ElectionRecord } from '../../core/ledger/index.ts'
 import { decodeEnvelope } from '../../network/index.ts'
 import { type Logger, SILENT } from '../../node/index.ts'
 import { ADVERSARIES } from '../simulator/adversaries/index.ts'
 import { createDice } from '../simulator/dice.ts'
 import type { AdversaryKind, Reaches } from '../simulator/types.ts'
-import { aContradictionChecker } from '../support/contradictions.ts'
-import { withFaults } from '../support/faulty-transport.ts'
+import { aContradictionChecker } from '../support/consensus/contradictions.ts'
+import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aNodeNetwork,
   anOpenElection,
@@ -20,8 +20,8 @@ import {
   leastHeight,
   type NodeNetwork,
   nameOf,
-} from '../support/node-network.ts'
-import { startPuppet } from '../support/puppets.ts'
+} from '../support/node/node-network.ts'
+import { startPuppet } from '../support/node/puppets.ts'
 
 const VICTIMS = [0, 1, 2]
 const PUPPET = 3

@@ -1,16 +1,23 @@
 /** Nodes that are far behind, and peers that would keep them there. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../base/index.ts'
 import { decodeMessage } from '../../consensus/index.ts'
-import { blockId, type Genesis, stateRoot } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { blockId, type Genesis, stateRoot } from '../../core/ledger/index.ts'
 import { decodeEnvelope, type RequestHandler, type Transport } from '../../network/index.ts'
 import { sleep } from '../../node/index.ts'
 import { SYNC_BATCH_BLOCKS, SYNC_RANGES } from '../../node/limits.ts'
-import { withFaults } from '../support/faulty-transport.ts'
-import { aCertificate, certified } from '../support/forged-blocks.ts'
-import { aLongChain, aPeer, honestly, type MadeChain, otherNetwork, rangeOf } from '../support/made-chain.ts'
-import { mortalNodes } from '../support/mortal-nodes.ts'
-import { aNodeNetwork, type NodeNetwork, nameOf, type TestNode } from '../support/node-network.ts'
+import { aCertificate, certified } from '../support/ledger/forged-blocks.ts'
+import {
+  aLongChain,
+  aPeer,
+  honestly,
+  type MadeChain,
+  otherNetwork,
+  rangeOf,
+} from '../support/ledger/made-chain.ts'
+import { withFaults } from '../support/network/faulty-transport.ts'
+import { mortalNodes } from '../support/node/mortal-nodes.ts'
+import { aNodeNetwork, type NodeNetwork, nameOf, type TestNode } from '../support/node/node-network.ts'
 
 /** Long enough for all ranges to be under way at once. */
 const LENGTH = 200

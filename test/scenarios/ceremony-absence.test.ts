@@ -1,10 +1,10 @@
 /** T24 Trustees whose daemons were away: they go on from what is finalised, and say nothing about what is past. */
 import { strict as assert } from 'node:assert'
-import { decodeTransaction } from '../../ledger/index.ts'
+import { decodeTransaction } from '../../core/ledger/index.ts'
 import { decodeTransactionBatch, type Transport } from '../../network/index.ts'
 import { sleep } from '../../node/index.ts'
-import { withFaults } from '../support/faulty-transport.ts'
-import { aRunningNetwork, type NodeNetwork, nameOf } from '../support/node-network.ts'
+import { withFaults } from '../support/network/faulty-transport.ts'
+import { aRunningNetwork, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 import { heldBy, materialFromSeeds, materialOnChain } from '../support/trustees/material.ts'
 import { ceremonyIn, draftIn, outcomeIn, signRollIn, untilPhase } from '../support/trustees/on-network.ts'
 

@@ -1,11 +1,11 @@
 /** Dishonest trustees among honest ones (T17 to T20): in elections in which the others are enough, and in others in which they are not. */
 
 import { strict as assert } from 'node:assert'
-import { createUuid } from '../../election/index.ts'
-import type { ElectionDraft } from '../../ledger/index.ts'
+import { createUuid } from '../../core/election/index.ts'
+import type { ElectionDraft } from '../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../network/index.ts'
-import { seededRandom } from '../support/ledger-builders.ts'
-import { aRunningNetwork, castThrough, type NodeNetwork, nameOf } from '../support/node-network.ts'
+import { seededRandom } from '../support/ledger/ledger-builders.ts'
+import { aRunningNetwork, castThrough, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 import { badDealer } from '../support/trustees/adversaries/bad-dealer.ts'
 import { brokenCommitment } from '../support/trustees/adversaries/broken-commitment.ts'
 import { falseAccuser } from '../support/trustees/adversaries/false-accuser.ts'

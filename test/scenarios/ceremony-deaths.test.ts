@@ -1,8 +1,14 @@
 /** T20 Trustees whose daemons die: the ceremony and the tally go on without them. */
 import { strict as assert } from 'node:assert'
-import { aCollectedLog } from '../support/collected-log.ts'
-import { mortalNodes } from '../support/mortal-nodes.ts'
-import { aNodeNetwork, aRunningNetwork, castThrough, leastHeight, nameOf } from '../support/node-network.ts'
+import { aCollectedLog } from '../support/node/collected-log.ts'
+import { mortalNodes } from '../support/node/mortal-nodes.ts'
+import {
+  aNodeNetwork,
+  aRunningNetwork,
+  castThrough,
+  leastHeight,
+  nameOf,
+} from '../support/node/node-network.ts'
 import { heldBy } from '../support/trustees/material.ts'
 import {
   aDraftFor,

@@ -1,9 +1,9 @@
 /** Real clients against real nodes: votes, receipts, archives, and what the nodes write down meanwhile. */
 import { strict as assert } from 'node:assert'
 import { Writable } from 'node:stream'
-import { compareBytes, type Refusal, type Result, toBase64, toHex } from '../../base/index.ts'
 import { type BoardMark, type Client, verifyReceipt } from '../../client/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { compareBytes, type Refusal, type Result, toBase64, toHex } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
 import {
   auditArchive,
   compareArchives,
@@ -11,12 +11,12 @@ import {
   credentialSecret,
   publicCredential,
   type RollEntry,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { createLogger, sleep } from '../../node/index.ts'
-import { createClient } from '../support/client.ts'
-import { privateKeyOf, seededRandom } from '../support/ledger-builders.ts'
-import { startMetered } from '../support/metrics.ts'
-import { anOpenElection, aRunningNetwork, type NodeNetwork, nameOf } from '../support/node-network.ts'
+import { createClient } from '../support/client/client.ts'
+import { privateKeyOf, seededRandom } from '../support/ledger/ledger-builders.ts'
+import { startMetered } from '../support/node/metrics.ts'
+import { anOpenElection, aRunningNetwork, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 
 async function aClient(network: NodeNetwork, name: string): Promise<Client> {
   const transport = network.hub.transport(name)

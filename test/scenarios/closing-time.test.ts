@@ -1,7 +1,7 @@
 /** When an election closes although a validator lies about the time, and although honest clocks are wrong. */
 import { strict as assert } from 'node:assert'
 import type { Clock } from '../../node/index.ts'
-import { aBallot, cast } from '../support/ledger-builders.ts'
+import { aBallot, cast } from '../support/ledger/ledger-builders.ts'
 import {
   aNodeNetwork,
   anOpenElection,
@@ -9,7 +9,7 @@ import {
   electionAt,
   leastHeight,
   type NodeNetwork,
-} from '../support/node-network.ts'
+} from '../support/node/node-network.ts'
 
 /** A clock of its own for one node: the network's, changed by `now`. */
 function clockOf({ clock }: NodeNetwork, now: () => number): Clock {

@@ -1,16 +1,15 @@
 /** One validator key on two machines, and homes out of old backups: who notices, and who goes on. */
 import { strict as assert } from 'node:assert'
 import { encodeSigned, type Statement, statementBytes } from '../../consensus/index.ts'
-import { sign } from '../../crypto/index.ts'
+import { sign } from '../../core/crypto/index.ts'
 import { encodeStatementRequest, encodeStatus, type Transport } from '../../network/index.ts'
 import { SILENCE } from '../../node/agreement/journal-record.ts'
 import { NodeError } from '../../node/index.ts'
 import { barrierAt } from '../../node/repair/signed-slots.ts'
 import { memoryJournal, memoryLastSigned } from '../../storage/index.ts'
-import { aContradictionChecker, type ContradictionChecker } from '../support/contradictions.ts'
-import { aCopiedDisk, type CopiedDisk } from '../support/copied-disk.ts'
-import { withFaults } from '../support/faulty-transport.ts'
-import { keyOf, privateKeyOf } from '../support/ledger-builders.ts'
+import { aContradictionChecker, type ContradictionChecker } from '../support/consensus/contradictions.ts'
+import { keyOf, privateKeyOf } from '../support/ledger/ledger-builders.ts'
+import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aNodeNetwork,
   type Disk,
@@ -18,7 +17,8 @@ import {
   type NodeNetwork,
   nameOf,
   type TestNode,
-} from '../support/node-network.ts'
+} from '../support/node/node-network.ts'
+import { aCopiedDisk, type CopiedDisk } from '../support/storage/copied-disk.ts'
 
 const COPIED = 3
 

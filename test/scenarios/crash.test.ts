@@ -1,13 +1,12 @@
 /** Power cuts between any two effects of a validator (T31). */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../base/index.ts'
 import { decodeMessage } from '../../consensus/index.ts'
-import { blockId, convictions, decodeBlock } from '../../ledger/index.ts'
+import { toHex, unwrap } from '../../core/base/index.ts'
+import { blockId, convictions, decodeBlock } from '../../core/ledger/index.ts'
 import { decodeEnvelope, type Transport } from '../../network/index.ts'
 import { openChainStore } from '../../storage/index.ts'
-import { aContradictionChecker, type ContradictionChecker } from '../support/contradictions.ts'
-import { aCrashingDisk, aVolatileJournal, type CrashingDisk } from '../support/crashing-disk.ts'
-import { withFaults } from '../support/faulty-transport.ts'
+import { aContradictionChecker, type ContradictionChecker } from '../support/consensus/contradictions.ts'
+import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aDisk,
   aNodeNetwork,
@@ -16,7 +15,8 @@ import {
   leastHeight,
   type NodeNetwork,
   nameOf,
-} from '../support/node-network.ts'
+} from '../support/node/node-network.ts'
+import { aCrashingDisk, aVolatileJournal, type CrashingDisk } from '../support/storage/crashing-disk.ts'
 
 /** Proposes at height 1: it has most to contradict. */
 const VICTIM = 1

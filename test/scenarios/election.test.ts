@@ -1,6 +1,6 @@
 /** A whole election on nodes in one process. */
 import { strict as assert } from 'node:assert'
-import { anOpenElection, aRunningNetwork, castThrough } from '../support/node-network.ts'
+import { anOpenElection, aRunningNetwork, castThrough } from '../support/node/node-network.ts'
 
 describe('an election on four nodes', function () {
   this.timeout(120_000)

@@ -1,11 +1,11 @@
 /** Several elections at the same time on four nodes. `npm run scenario -- russia` holds 1,700 of them. */
 import { strict as assert } from 'node:assert'
 import { quorum } from '../../consensus/index.ts'
-import { pointToHex } from '../../crypto/index.ts'
-import { createUuid } from '../../election/index.ts'
-import type { ElectionDraft, Phase } from '../../ledger/index.ts'
-import { aPreparation, aRoll, seededRandom } from '../support/ledger-builders.ts'
-import { aRunningNetwork, castThrough, electionAt, type NodeNetwork } from '../support/node-network.ts'
+import { pointToHex } from '../../core/crypto/index.ts'
+import { createUuid } from '../../core/election/index.ts'
+import type { ElectionDraft, Phase } from '../../core/ledger/index.ts'
+import { aPreparation, aRoll, seededRandom } from '../support/ledger/ledger-builders.ts'
+import { aRunningNetwork, castThrough, electionAt, type NodeNetwork } from '../support/node/node-network.ts'
 import { aDraftFor } from '../support/trustees/on-network.ts'
 
 const ELECTIONS = [0, 1, 2]

@@ -6,7 +6,7 @@ import { main } from '../simulator/cli.ts'
 import type { ElectionsReport } from '../simulator/elections/report.ts'
 import { runElection } from '../simulator/elections/run.ts'
 import { TRICKS } from '../simulator/elections/tricks/index.ts'
-import { ROOT } from '../support/source-files.ts'
+import { ROOT } from '../support/source/source-files.ts'
 
 /** A run with this trick takes as long as dozens of others. */
 const COSTLY = 'draft-flood'

@@ -1,8 +1,7 @@
 /** Validators that contradict themselves, among whole nodes: what the chain makes of them, and what it leaves alone. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap, utf8 } from '../../base/index.ts'
-import { readReport } from '../../cli/operating/report.ts'
-import { reportText } from '../../cli/operating/report-text.ts'
+import { readReport } from '../../apps/cli/operating/report.ts'
+import { reportText } from '../../apps/cli/operating/report-text.ts'
 import {
   decodeMessage,
   encodeMessage,
@@ -11,7 +10,8 @@ import {
   type StatementOf,
   statementBytes,
 } from '../../consensus/index.ts'
-import { sign } from '../../crypto/index.ts'
+import { toHex, unwrap, utf8 } from '../../core/base/index.ts'
+import { sign } from '../../core/crypto/index.ts'
 import {
   type Conviction,
   convictions,
@@ -20,12 +20,12 @@ import {
   type Transaction,
   transactionId,
   verifyTransaction,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { decodeEnvelope, encodeEnvelope, encodeIds, type Transport } from '../../network/index.ts'
 import { type RunningNode, SILENT, startNode } from '../../node/index.ts'
-import { withFaults } from '../support/faulty-transport.ts'
-import { createInlineVerifier } from '../support/inline-verifier.ts'
-import { privateKeyOf, seededRandom } from '../support/ledger-builders.ts'
+import { privateKeyOf, seededRandom } from '../support/ledger/ledger-builders.ts'
+import { withFaults } from '../support/network/faulty-transport.ts'
+import { createInlineVerifier } from '../support/node/inline-verifier.ts'
 import {
   aDisk,
   aNodeNetwork,
@@ -36,8 +36,8 @@ import {
   type NodeNetwork,
   nameOf,
   validatorKey,
-} from '../support/node-network.ts'
-import { twoTongued } from '../support/two-tongued.ts'
+} from '../support/node/node-network.ts'
+import { twoTongued } from '../support/node/two-tongued.ts'
 
 const LIAR = 3
 const HONEST = [0, 1, 2]

@@ -1,7 +1,8 @@
 /** Exchanges of tickets for credentials in whole networks, up to the result of the election: with trustees that die or cheat, and with an exchange that is abandoned. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../base/index.ts'
-import { createExchangeBallot } from '../../election/any/index.ts'
+import { exchangeDrafts } from '../../apps/office/drafts/exchange-drafts.ts'
+import { toHex, unwrap } from '../../core/base/index.ts'
+import { createExchangeBallot } from '../../core/election/any/index.ts'
 import {
   type AnyBallot,
   type ArchiveEntry,
@@ -11,7 +12,7 @@ import {
   publicCredential,
   type RollEntry,
   writeArchive,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import {
   archiveTimestamp,
   boardEntries,
@@ -20,14 +21,13 @@ import {
   type ElectionRecord,
   electionOf,
   resultOf,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import { SILENT } from '../../node/index.ts'
 import type { Mixer } from '../../node/trustee/mixer.ts'
-import { exchangeDrafts } from '../../office/drafts/exchange-drafts.ts'
-import { type ExchangingVoter, exchangingVoters } from '../support/exchanges.ts'
-import { aPreparation, aRoll, cast, seededRandom } from '../support/ledger-builders.ts'
-import { type MortalNodes, mortalNodes } from '../support/mortal-nodes.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node-network.ts'
+import { type ExchangingVoter, exchangingVoters } from '../support/ledger/exchanges.ts'
+import { aPreparation, aRoll, cast, seededRandom } from '../support/ledger/ledger-builders.ts'
+import { type MortalNodes, mortalNodes } from '../support/node/mortal-nodes.ts'
+import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 import { falseShuffler } from '../support/trustees/adversaries/false-shuffler.ts'
 import { createInlineMixer } from '../support/trustees/inline-mixer.ts'
 import { heldBy } from '../support/trustees/material.ts'

@@ -1,6 +1,5 @@
 /** One validator tries to have an honest one forward messages that the other honest ones reject. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../base/index.ts'
 import {
   encodeMessage,
   type Message,
@@ -8,16 +7,23 @@ import {
   type Statement,
   statementBytes,
 } from '../../consensus/index.ts'
-import { arithmetic } from '../../crypto/index.ts'
-import { accelerateBallot, type SentBallot, verifySentBallots } from '../../election/index.ts'
-import { identified } from '../../ledger/decoded.ts'
-import { awaitedSeat, encodeTransaction, governance, type State } from '../../ledger/index.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { arithmetic } from '../../core/crypto/index.ts'
+import { accelerateBallot, type SentBallot, verifySentBallots } from '../../core/election/index.ts'
+import { awaitedSeat, encodeTransaction, governance, type State } from '../../core/ledger/index.ts'
+import { identified } from '../../core/ledger/transactions/decoded.ts'
 import { encodeEnvelope } from '../../network/index.ts'
 import { systemRandom } from '../../node/random.ts'
 import type { BallotVerifier } from '../../node/verifier/verifier.ts'
-import { aChange, aMotionFor, anAcceptance, anApproval } from '../support/governance-builders.ts'
-import { aBallot, cast, keyOf, signAs } from '../support/ledger-builders.ts'
-import { aNodeNetwork, anOpenElection, electionAt, leastHeight, nameOf } from '../support/node-network.ts'
+import { aChange, aMotionFor, anAcceptance, anApproval } from '../support/ledger/governance-builders.ts'
+import { aBallot, cast, keyOf, signAs } from '../support/ledger/ledger-builders.ts'
+import {
+  aNodeNetwork,
+  anOpenElection,
+  electionAt,
+  leastHeight,
+  nameOf,
+} from '../support/node/node-network.ts'
 
 const HONEST = [0, 1, 2]
 /** More than a peer's points allow. */

@@ -1,15 +1,15 @@
 /** What a node makes of gossip from strangers and careless peers. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../base/index.ts'
 import { encodeMessage, type Statement, statementBytes } from '../../consensus/index.ts'
-import { sign } from '../../crypto/index.ts'
-import { ballotId } from '../../election/index.ts'
-import { blockId, encodeBlock, encodeTransaction } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { sign } from '../../core/crypto/index.ts'
+import { ballotId } from '../../core/election/index.ts'
+import { blockId, encodeBlock, encodeTransaction } from '../../core/ledger/index.ts'
 import { encodeEnvelope, encodeTransactionBatch, type Transport } from '../../network/index.ts'
 import { MAX_HEIGHTS_AHEAD, REPUBLISH_AFTER_MS } from '../../node/limits.ts'
-import { aForgedBlock, aProposal } from '../support/forged-blocks.ts'
-import { aMotion } from '../support/governance-builders.ts'
-import { aBallot, aChain, cast, privateKeyOf } from '../support/ledger-builders.ts'
+import { aForgedBlock, aProposal } from '../support/ledger/forged-blocks.ts'
+import { aMotion } from '../support/ledger/governance-builders.ts'
+import { aBallot, aChain, cast, privateKeyOf } from '../support/ledger/ledger-builders.ts'
 import {
   aNodeNetwork,
   anOpenElection,
@@ -18,7 +18,7 @@ import {
   type NodeNetwork,
   nameOf,
   type TestNode,
-} from '../support/node-network.ts'
+} from '../support/node/node-network.ts'
 
 /** A peer that is no validator. */
 async function aStranger(network: NodeNetwork): Promise<Transport> {

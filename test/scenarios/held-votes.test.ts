@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../base/index.ts'
 import { decodeMessage, encodeMessage, type Message } from '../../consensus/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { decodeBlock, encodeBlock } from '../../ledger/index.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
+import { decodeBlock, encodeBlock } from '../../core/ledger/index.ts'
 import { decodeEnvelope, encodeEnvelope, type Transport } from '../../network/index.ts'
 import { SILENT } from '../../node/index.ts'
-import { aNodeNetwork, anOpenElection, castThrough, leastHeight } from '../support/node-network.ts'
+import { aNodeNetwork, anOpenElection, castThrough, leastHeight } from '../support/node/node-network.ts'
 
 /** Answers the first prepare of each height with altered copies of the proposal that name an invented transaction. */
 function baitWith(strangers: readonly Transport[], copies: number): { sent: number } {

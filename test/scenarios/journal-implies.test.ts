@@ -1,10 +1,10 @@
 /** The last-signed record that a journal implies, against the one that a node keeps. */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../crypto/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
 import { type Signatory, signedAccordingTo } from '../../node/repair/signed-slots.ts'
 import { compareSlots, type LastSigned, type SignedSlot } from '../../storage/index.ts'
-import { withFaults } from '../support/faulty-transport.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node-network.ts'
+import { withFaults } from '../support/network/faulty-transport.ts'
+import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 
 const N = 4
 /** Nobody hears anything for a while, again and again, so that rounds go by. */

@@ -1,14 +1,14 @@
 /** One voter, administrator or registrar sends as much as it can, or the largest values that it can. */
 import { strict as assert } from 'node:assert'
-import { compareBytes, toHex } from '../../base/index.ts'
-import { base58Digits } from '../../election/index.ts'
+import { compareBytes, toHex } from '../../core/base/index.ts'
+import { base58Digits } from '../../core/election/index.ts'
 import {
   agreedTotals,
   checkTransaction,
   type ElectionDraft,
   type Transaction,
   transactionId,
-} from '../../ledger/index.ts'
+} from '../../core/ledger/index.ts'
 import {
   aBallot,
   aDraft,
@@ -25,10 +25,10 @@ import {
   recordOf,
   signed,
   type TestChain,
-} from '../support/ledger-builders.ts'
-import { aChainOfVersion3, aNewestChain, restart, upgradeToVersion4 } from '../support/newest-chain.ts'
-import { assertLastRefused, assertRefused, executeForged } from '../support/refusals.ts'
-import { rollChunksBy, rollSignatureBy } from '../support/roll-builders.ts'
+} from '../support/ledger/ledger-builders.ts'
+import { aChainOfVersion3, aNewestChain, restart, upgradeToVersion4 } from '../support/ledger/newest-chain.ts'
+import { assertLastRefused, assertRefused, executeForged } from '../support/ledger/refusals.ts'
+import { rollChunksBy, rollSignatureBy } from '../support/ledger/roll-builders.ts'
 
 const DAY_MS = 86_400_000
 

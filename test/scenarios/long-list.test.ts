@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../base/index.ts'
+import { createClientBoard } from '../../apps/office/trustee/client-board.ts'
 import type { Client } from '../../client/index.ts'
-import { base58Digits } from '../../election/index.ts'
-import type { ElectionDraft } from '../../ledger/index.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { base58Digits } from '../../core/election/index.ts'
+import type { ElectionDraft } from '../../core/ledger/index.ts'
 import { NetworkError } from '../../network/index.ts'
-import { createClientBoard } from '../../office/trustee/client-board.ts'
-import { type Lies, startPeer, viewOf } from '../support/certified-peers.ts'
-import { createClient } from '../support/client.ts'
+import { type Lies, startPeer, viewOf } from '../support/client/certified-peers.ts'
+import { createClient } from '../support/client/client.ts'
 import {
   aChain,
   aDraft,
@@ -19,8 +19,8 @@ import {
   seededRandom,
   signed,
   type TestChain,
-} from '../support/ledger-builders.ts'
-import { createMemoryHub } from '../support/memory-hub.ts'
+} from '../support/ledger/ledger-builders.ts'
+import { createMemoryHub } from '../support/network/memory-hub.ts'
 
 /** A place from here on asks for the live elections. */
 const LIVE = 2 ** 32

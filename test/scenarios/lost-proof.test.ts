@@ -1,8 +1,8 @@
 /** A validator does not vote while it misses proven blocks. It must not wait for one that it has dropped. */
 import { strict as assert } from 'node:assert'
 import { sleep } from '../../node/index.ts'
-import { aLongChain, aPeer, honestly, rangeOf } from '../support/made-chain.ts'
-import { aNodeNetwork } from '../support/node-network.ts'
+import { aLongChain, aPeer, honestly, rangeOf } from '../support/ledger/made-chain.ts'
+import { aNodeNetwork } from '../support/node/node-network.ts'
 
 const VALIDATOR = 3
 const HOLD_MS = 1000

@@ -3,13 +3,14 @@
  * that know nothing but the genesis file follow across every change.
  */
 import { strict as assert } from 'node:assert'
-import { fromHex } from '../../base/index.ts'
-import { genesisAt, governance, isOnBoard, type OfficeChange, type State } from '../../ledger/index.ts'
+import { fromHex } from '../../core/base/index.ts'
+import { genesisAt, governance, isOnBoard, type OfficeChange, type State } from '../../core/ledger/index.ts'
 import { sleep } from '../../node/index.ts'
 import { squatter } from '../simulator/adversaries/squatter.ts'
 import { createDice } from '../simulator/dice.ts'
-import { createClient } from '../support/client.ts'
-import { aChange, aMotionFor, anApproval } from '../support/governance-builders.ts'
+import { seededRandom } from '../support/basics/parties.ts'
+import { createClient } from '../support/client/client.ts'
+import { aChange, aMotionFor, anApproval } from '../support/ledger/governance-builders.ts'
 import {
   aDisk,
   aNodeNetwork,
@@ -18,9 +19,8 @@ import {
   leastHeight,
   type NodeNetwork,
   nameOf,
-} from '../support/node-network.ts'
-import { seededRandom } from '../support/parties.ts'
-import { startPuppet } from '../support/puppets.ts'
+} from '../support/node/node-network.ts'
+import { startPuppet } from '../support/node/puppets.ts'
 
 const NOTICE = 4
 const BLOCKS_MS = 90_000

@@ -1,7 +1,7 @@
 /** What a node's metrics say while a network lives, loses validators and holds an election. */
 import { strict as assert } from 'node:assert'
-import { readSamples, startMetered } from '../support/metrics.ts'
-import { aNodeNetwork, anOpenElection, castThrough, nameOf } from '../support/node-network.ts'
+import { readSamples, startMetered } from '../support/node/metrics.ts'
+import { aNodeNetwork, anOpenElection, castThrough, nameOf } from '../support/node/node-network.ts'
 
 /** The value of a metric, by the value of its label where it has one. */
 function valueIn(text: string, name: string, label?: string): number | undefined {

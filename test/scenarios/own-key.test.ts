@@ -1,15 +1,14 @@
 /** One key on two machines, and homes out of backups (T31): whoever learns of it stops before it contradicts itself. */
 import { strict as assert } from 'node:assert'
 import { decodeMessage, encodeMessage, type Statement, statementBytes } from '../../consensus/index.ts'
-import { sign } from '../../crypto/index.ts'
+import { sign } from '../../core/crypto/index.ts'
 import { decodeEnvelope, encodeEnvelope, type Transport } from '../../network/index.ts'
 import { decodeRecord } from '../../node/agreement/journal-record.ts'
 import { NodeError } from '../../node/index.ts'
 import { type Database, memoryFiles, openJournal, openLastSigned } from '../../storage/index.ts'
-import { aContradictionChecker } from '../support/contradictions.ts'
-import { withFaults } from '../support/faulty-transport.ts'
-import { privateKeyOf } from '../support/ledger-builders.ts'
-import { memoryDatabase } from '../support/memory-database.ts'
+import { aContradictionChecker } from '../support/consensus/contradictions.ts'
+import { privateKeyOf } from '../support/ledger/ledger-builders.ts'
+import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aDisk,
   aNodeNetwork,
@@ -20,7 +19,8 @@ import {
   nameOf,
   type TestNode,
   type Travel,
-} from '../support/node-network.ts'
+} from '../support/node/node-network.ts'
+import { memoryDatabase } from '../support/storage/memory-database.ts'
 
 const VICTIM = 3
 const LIMIT = 1_000_000

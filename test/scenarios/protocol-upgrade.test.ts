@@ -3,18 +3,18 @@
  * that cannot go on stop there. In the version 2 of these tests blocks hold no evidence.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../base/index.ts'
 import type { Client } from '../../client/index.ts'
-import { decodeBlock, governance, type Release, transactionId } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { decodeBlock, governance, type Release, transactionId } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
 import { openStoredChain } from '../../node/chain/migration.ts'
 import { type Logger, NodeError, sleep } from '../../node/index.ts'
-import { createClient } from '../support/client.ts'
-import { aCollectedLog } from '../support/collected-log.ts'
-import { evidenceAgainst } from '../support/evidence-builders.ts'
-import { aMotion, anApproval, NEXT_RELEASE, OLD_RELEASE } from '../support/governance-builders.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node-network.ts'
-import { seededRandom } from '../support/parties.ts'
+import { seededRandom } from '../support/basics/parties.ts'
+import { createClient } from '../support/client/client.ts'
+import { evidenceAgainst } from '../support/ledger/evidence-builders.ts'
+import { aMotion, anApproval, NEXT_RELEASE, OLD_RELEASE } from '../support/ledger/governance-builders.ts'
+import { aCollectedLog } from '../support/node/collected-log.ts'
+import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 
 const NEW: { readonly release: Release } = { release: NEXT_RELEASE }
 const OLD: { readonly release: Release } = { release: OLD_RELEASE }

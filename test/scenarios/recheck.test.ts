@@ -1,16 +1,16 @@
 /** Ballots whose proofs were taken on a certificate, and are verified afterwards. */
 
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../base/index.ts'
-import { ballotId } from '../../election/index.ts'
-import type { Transaction } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { ballotId } from '../../core/election/index.ts'
+import type { Transaction } from '../../core/ledger/index.ts'
 import { sleep } from '../../node/index.ts'
 import { createChainBoard } from '../../node/trustee/board.ts'
 import type { BallotVerifier } from '../../node/verifier/verifier.ts'
-import { createInlineVerifier } from '../support/inline-verifier.ts'
-import { aBallot, beleniosOf, cast } from '../support/ledger-builders.ts'
-import { aChainWithElection, aPeer, type MadeChain } from '../support/made-chain.ts'
-import { aNodeNetwork, type NodeNetwork, type TestNode } from '../support/node-network.ts'
+import { aBallot, beleniosOf, cast } from '../support/ledger/ledger-builders.ts'
+import { aChainWithElection, aPeer, type MadeChain } from '../support/ledger/made-chain.ts'
+import { createInlineVerifier } from '../support/node/inline-verifier.ts'
+import { aNodeNetwork, type NodeNetwork, type TestNode } from '../support/node/node-network.ts'
 
 const VOTERS = 40
 const VALIDATOR = 3

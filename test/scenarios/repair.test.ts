@@ -5,8 +5,14 @@ import { decodeEnvelope } from '../../network/index.ts'
 import { SILENCE } from '../../node/agreement/journal-record.ts'
 import { barrierAt } from '../../node/repair/signed-slots.ts'
 import { memoryJournal, memoryLastSigned } from '../../storage/index.ts'
-import { withFaults } from '../support/faulty-transport.ts'
-import { aRunningNetwork, type Disk, leastHeight, type NodeNetwork, nameOf } from '../support/node-network.ts'
+import { withFaults } from '../support/network/faulty-transport.ts'
+import {
+  aRunningNetwork,
+  type Disk,
+  leastHeight,
+  type NodeNetwork,
+  nameOf,
+} from '../support/node/node-network.ts'
 
 const REPAIRED = 3
 

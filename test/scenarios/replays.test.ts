@@ -1,7 +1,7 @@
 /** A stranger without any key sends signed transactions again, or sends them after it has held them back. */
 import { strict as assert } from 'node:assert'
-import { governance, validatorsAt } from '../../ledger/index.ts'
-import { aChange, aMotionFor, anApproval } from '../support/governance-builders.ts'
+import { governance, validatorsAt } from '../../core/ledger/index.ts'
+import { aChange, aMotionFor, anApproval } from '../support/ledger/governance-builders.ts'
 import {
   aDraft,
   anOpenElection,
@@ -13,11 +13,11 @@ import {
   recordOf,
   type TestChain,
   thresholdTrustees,
-} from '../support/ledger-builders.ts'
-import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../support/mixing-builders.ts'
-import { aChainOfVersion3, aNewestChain, restart, upgradeToVersion4 } from '../support/newest-chain.ts'
-import { assertRefused } from '../support/refusals.ts'
-import { rollChunksBy, rollSignatureBy } from '../support/roll-builders.ts'
+} from '../support/ledger/ledger-builders.ts'
+import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../support/ledger/mixing-builders.ts'
+import { aChainOfVersion3, aNewestChain, restart, upgradeToVersion4 } from '../support/ledger/newest-chain.ts'
+import { assertRefused } from '../support/ledger/refusals.ts'
+import { rollChunksBy, rollSignatureBy } from '../support/ledger/roll-builders.ts'
 
 /** Drafts an election that lacks only its roll. Two of three registrars must sign. */
 function anElectionWithoutRoll(chain: TestChain): string {

@@ -5,10 +5,8 @@ import { SILENCE } from '../../node/agreement/journal-record.ts'
 import { NodeError } from '../../node/index.ts'
 import { type LockedGuards, lockGuards } from '../../node/repair/restored-home.ts'
 import { type Database, memoryJournal, memoryLastSigned, type Operation } from '../../storage/index.ts'
-import { aContradictionChecker, type ContradictionChecker } from '../support/contradictions.ts'
-import { aCrashingDisk, aVolatileJournal, type CrashingDisk } from '../support/crashing-disk.ts'
-import { withFaults } from '../support/faulty-transport.ts'
-import { memoryDatabase } from '../support/memory-database.ts'
+import { aContradictionChecker, type ContradictionChecker } from '../support/consensus/contradictions.ts'
+import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aDisk,
   aNodeNetwork,
@@ -17,7 +15,9 @@ import {
   leastHeight,
   type NodeNetwork,
   nameOf,
-} from '../support/node-network.ts'
+} from '../support/node/node-network.ts'
+import { aCrashingDisk, aVolatileJournal, type CrashingDisk } from '../support/storage/crashing-disk.ts'
+import { memoryDatabase } from '../support/storage/memory-database.ts'
 
 /** Proposes at height 5, the first one after the backup: it has most to contradict. */
 const VICTIM = 1

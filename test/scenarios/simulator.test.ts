@@ -8,7 +8,7 @@ import { CHECKERS } from '../simulator/checkers/index.ts'
 import { main } from '../simulator/cli.ts'
 import type { Report } from '../simulator/report.ts'
 import { livenessBound, run } from '../simulator/run.ts'
-import { ROOT } from '../support/source-files.ts'
+import { ROOT } from '../support/source/source-files.ts'
 
 /** One with power cuts, in a small network; any other would do. */
 const SEED = 12

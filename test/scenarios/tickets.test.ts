@@ -1,11 +1,19 @@
 /** Voters on paper who are struck off by their tickets, in networks of whole nodes: after an upgrade while people vote, and with a trustee that dies. */
 import { strict as assert } from 'node:assert'
-import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../election/any/index.ts'
-import { compareCredentials } from '../../election/index.ts'
-import { type ElectionDraft, electionOf, RELEASE, type Release } from '../../ledger/index.ts'
+import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../core/election/any/index.ts'
+import { compareCredentials } from '../../core/election/index.ts'
+import { type ElectionDraft, electionOf, RELEASE, type Release } from '../../core/ledger/index.ts'
 import { NodeError, SILENT } from '../../node/index.ts'
-import { aMotion, anApproval } from '../support/governance-builders.ts'
-import { aDraft, aPreparation, aRoll, cast, secretOf, seededRandom } from '../support/ledger-builders.ts'
+import { aMotion, anApproval } from '../support/ledger/governance-builders.ts'
+import {
+  aDraft,
+  aPreparation,
+  aRoll,
+  cast,
+  secretOf,
+  seededRandom,
+} from '../support/ledger/ledger-builders.ts'
+import { aTicketStrike, credentialNumber, credentialOf, ELECTION } from '../support/ledger/ticket-builders.ts'
 import {
   aNodeNetwork,
   castThrough,
@@ -13,8 +21,7 @@ import {
   type NodeNetwork,
   nameOf,
   trusteeAt,
-} from '../support/node-network.ts'
-import { aTicketStrike, credentialNumber, credentialOf, ELECTION } from '../support/ticket-builders.ts'
+} from '../support/node/node-network.ts'
 import { untilPhase } from '../support/trustees/on-network.ts'
 
 const OLD: { readonly release: Release } = { release: { ...RELEASE, versions: RELEASE.versions.slice(0, 2) } }

@@ -5,13 +5,13 @@
 
 import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { addToTally, type Ballot, emptyTally, encodeTally } from '../../election/index.ts'
-import { choiceElectionOf, type Transaction } from '../../ledger/index.ts'
+import { addToTally, type Ballot, emptyTally, encodeTally } from '../../core/election/index.ts'
+import { choiceElectionOf, type Transaction } from '../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../node/home/trustee-decryptions.ts'
-import { aCollectedLog } from '../support/collected-log.ts'
-import { aBallot, aGenesis, aStrike, cast } from '../support/ledger-builders.ts'
-import { createManualClock, type ManualClock } from '../support/manual-clock.ts'
-import { aNodeChain, type NodeChain } from '../support/node-chain.ts'
+import { createManualClock, type ManualClock } from '../support/basics/manual-clock.ts'
+import { aBallot, aGenesis, aStrike, cast } from '../support/ledger/ledger-builders.ts'
+import { aCollectedLog } from '../support/node/collected-log.ts'
+import { aNodeChain, type NodeChain } from '../support/node/node-chain.ts'
 import {
   type AloneOptions,
   revealed,

@@ -1,11 +1,11 @@
 /** Strangers claim blocks that do not exist, or send real ones slowly. A validator must still catch up and vote. */
-import { encodeBlock } from '../../ledger/index.ts'
+import { encodeBlock } from '../../core/ledger/index.ts'
 import { encodeCertifiedBlock, encodeStatus } from '../../network/index.ts'
 import { sleep } from '../../node/clock.ts'
 import { type Logger, SILENT } from '../../node/index.ts'
 import { BLOCKS_TIMEOUT_MS, SYNC_HEDGE_MS } from '../../node/limits.ts'
-import type { MemoryTransport } from '../support/memory-transport.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node-network.ts'
+import type { MemoryTransport } from '../support/network/memory-transport.ts'
+import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 
 const FAR = 1_000_000
 const LONGEST_START_MS = BLOCKS_TIMEOUT_MS + 2 * SYNC_HEDGE_MS

@@ -1,7 +1,7 @@
 /** Machines with the wrong time: a node learns so from the others, who do not doubt their own clocks, and a network goes on when all of them jump. */
 import { strict as assert } from 'node:assert'
 import type { Clock } from '../../node/index.ts'
-import { aNodeNetwork, leastHeight } from '../support/node-network.ts'
+import { aNodeNetwork, leastHeight } from '../support/node/node-network.ts'
 
 /** A clock on the wall that is wrong by `offsetMs()`, in a machine whose timers are right. */
 function wrongBy(clock: Clock, offsetMs: () => number): Clock {

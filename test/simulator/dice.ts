@@ -3,7 +3,7 @@
  * fall alike and a fork does not depend on how often its parent was thrown.
  */
 import { createHash } from 'node:crypto'
-import { assert } from '../../base/index.ts'
+import { assert } from '../../core/base/index.ts'
 import type { Dice } from './types.ts'
 
 /** Dice that follow from a name. */

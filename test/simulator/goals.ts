@@ -3,8 +3,8 @@
  * the run is tallied. These are the run's own reasons to stop early; whether promises were kept is for the checkers to say.
  */
 
-import { toHex } from '../../base/index.ts'
-import { decodeBlock, decodeTransaction, transactionId } from '../../ledger/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { decodeBlock, decodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import type { Facts, Happening } from './types.ts'
 
 /** An election that closes so soon after faults ended is waited for. */

@@ -3,7 +3,7 @@
  * takes one by weight.
  */
 
-import { assert } from '../../base/index.ts'
+import { assert } from '../../core/base/index.ts'
 import type { AdversaryKind } from './types.ts'
 
 /** From, to; both possible. */

@@ -14,8 +14,8 @@ import {
   STATUS_INTERVAL_MS,
   TRUSTEE_RETRY_MS,
 } from '../../node/limits.ts'
-import { validatorKey } from '../support/node-network.ts'
-import { rememberSignatures } from '../support/remembered-signatures.ts'
+import { rememberSignatures } from '../support/consensus/remembered-signatures.ts'
+import { validatorKey } from '../support/node/node-network.ts'
 import { Bench } from './bench.ts'
 import { Goals } from './goals.ts'
 import { createPlan, MAX_SKEW_MS, type Plan } from './plan.ts'

@@ -1,13 +1,13 @@
 /** The ballots inside the archives that the official tool made. */
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync } from 'node:fs'
-import { toBase64, unwrap } from '../../base/index.ts'
+import { toBase64, unwrap } from '../../core/base/index.ts'
 import {
   anyBallotJson,
   anyBallotProblems,
   parseAnyBallot,
   parseAnyElection,
-} from '../../election/any/index.ts'
+} from '../../core/election/any/index.ts'
 import {
   ballotJson,
   decodeBallot,
@@ -16,7 +16,7 @@ import {
   parseElection,
   parsePublicCredentials,
   verifyBallot,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 
 describe('the ballots of the archives that the official tool made', () => {
   const folder = new URL('./belenios/', import.meta.url)

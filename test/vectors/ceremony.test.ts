@@ -5,9 +5,9 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { toHex, unwrap } from '../../base/index.ts'
-import { encryptCcm } from '../../crypto/ccm/index.ts'
-import { modOrder } from '../../crypto/index.ts'
+import { toHex, unwrap } from '../../core/base/index.ts'
+import { encryptCcm } from '../../core/crypto/ccm/index.ts'
+import { modOrder } from '../../core/crypto/index.ts'
 import {
   ceremonyKeys,
   coefficientBytes,
@@ -31,7 +31,7 @@ import {
   verifyCertificate,
   verifyMemberKey,
   verifyPublicPolynomial,
-} from '../../election/index.ts'
+} from '../../core/election/index.ts'
 import { seeded } from '../support/election/builders.ts'
 import { parseCertificate, parseOutput, parsePolynomial } from '../support/election/tool-messages.ts'
 

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { fromHex, toHex } from '../../base/index.ts'
 import {
   authenticate,
   decodeCertificate,
@@ -18,7 +17,8 @@ import {
   verifyCertificate,
   verifyEvidence,
 } from '../../consensus/index.ts'
-import { sign } from '../../crypto/index.ts'
+import { fromHex, toHex } from '../../core/base/index.ts'
+import { sign } from '../../core/crypto/index.ts'
 
 /** The vectors were written by another program from the layout alone, with another Ed25519. */
 function vectors<T>(name: string): T {

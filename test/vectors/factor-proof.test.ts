@@ -3,8 +3,8 @@ import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { fromHex, fromUtf8 } from '../../base/index.ts'
-import { encodeProofsFile, verifyFactors } from '../../election/index.ts'
+import { fromHex, fromUtf8 } from '../../core/base/index.ts'
+import { encodeProofsFile, verifyFactors } from '../../core/election/index.ts'
 
 type Point = InstanceType<typeof ed25519.Point>
 type Vector = Readonly<

@@ -7,7 +7,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { gcm } from '@noble/ciphers/aes.js'
 import { scryptAsync } from '@noble/hashes/scrypt.js'
-import { concat, fromHex, fromUtf8, unwrap, utf8 } from '../../base/index.ts'
+import { concat, fromHex, fromUtf8, unwrap, utf8 } from '../../core/base/index.ts'
 import {
   decodeKeystore,
   decryptKey,
@@ -18,7 +18,7 @@ import {
 } from '../../node/keys/keystore.ts'
 import { decodeBackup, encodeBackup, openBackup } from '../../node/keys/trustee-backup.ts'
 import { MIN_SCRYPT_N, SCRYPT_N } from '../../node/limits.ts'
-import { privateKeyOf, seededRandom } from '../support/ledger-builders.ts'
+import { privateKeyOf, seededRandom } from '../support/ledger/ledger-builders.ts'
 
 const FILE = new URL('./node/keystore.json', import.meta.url)
 const PASSPHRASE = normalisePassphrase('\u03c8\u1fc6\u03c6\u03bf\u03c2, the pebble\n')

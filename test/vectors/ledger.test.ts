@@ -6,11 +6,12 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { fromHex, toHex, unwrap } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { ceremonyRoot, encodeCeremony } from '../../ledger/ceremony-ssz.ts'
-import { signedStatements } from '../../ledger/evidence-ssz.ts'
-import { encodeGovernance } from '../../ledger/governance-ssz.ts'
+import { fromHex, toHex, unwrap } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
+import { ceremonyRoot, encodeCeremony } from '../../core/ledger/ceremony/ceremony-ssz.ts'
+import { signedStatements } from '../../core/ledger/governance/evidence-ssz.ts'
+import { encodeGovernance } from '../../core/ledger/governance/governance-ssz.ts'
+import { encodeMeasure } from '../../core/ledger/governance/measure.ts'
 import {
   type BlockHeader,
   blockId,
@@ -44,12 +45,11 @@ import {
   transactionId,
   transactionsRoot,
   validatorsRoot,
-} from '../../ledger/index.ts'
-import { encodeMeasure } from '../../ledger/measure.ts'
-import { recordRoot } from '../../ledger/record.ts'
-import { signingBytes } from '../../ledger/transaction-ssz.ts'
-import { aCeremonyRun, anAttempt, complaintBy, dealingBy } from '../support/ceremony-builders.ts'
-import { evidenceAgainst } from '../support/evidence-builders.ts'
+} from '../../core/ledger/index.ts'
+import { recordRoot } from '../../core/ledger/state/record.ts'
+import { signingBytes } from '../../core/ledger/transactions/transaction-ssz.ts'
+import { aCeremonyRun, anAttempt, complaintBy, dealingBy } from '../support/ledger/ceremony-builders.ts'
+import { evidenceAgainst } from '../support/ledger/evidence-builders.ts'
 import {
   aChange,
   aMotion,
@@ -57,7 +57,7 @@ import {
   anAcceptance,
   anApproval,
   NEXT_RELEASE,
-} from '../support/governance-builders.ts'
+} from '../support/ledger/governance-builders.ts'
 import {
   aBallot,
   aChain,
@@ -80,8 +80,8 @@ import {
   signed,
   type TestChain,
   thresholdTrustees,
-} from '../support/ledger-builders.ts'
-import { rollChunksBy, rollSignatureBy } from '../support/roll-builders.ts'
+} from '../support/ledger/ledger-builders.ts'
+import { rollChunksBy, rollSignatureBy } from '../support/ledger/roll-builders.ts'
 
 const FILE = new URL('./ledger/bytes.json', import.meta.url)
 

@@ -13,14 +13,14 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { fromHex, toHex } from '../../base/index.ts'
 import { type LightHead, type SignedHeader, trustedFrom } from '../../client/light/block.ts'
 import { verifyStep } from '../../client/light/verify.ts'
 import { MAX_DRIFT_MS } from '../../client/limits.ts'
 import { quorum, statementBytes } from '../../consensus/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { blockId, validatorsRoot } from '../../ledger/index.ts'
-import { keyOf, signAs } from '../support/parties.ts'
+import { fromHex, toHex } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
+import { blockId, validatorsRoot } from '../../core/ledger/index.ts'
+import { keyOf, signAs } from '../support/basics/parties.ts'
 
 interface Step {
   readonly height: number

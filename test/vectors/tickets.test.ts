@@ -4,10 +4,10 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { concatAll, fromHex, toHex } from '../../base/index.ts'
-import { encodePoint, GENERATOR, multiplySecret, sha256 } from '../../crypto/index.ts'
-import { exchangeQuestion, exchangeUuid } from '../../election/any/index.ts'
-import { type AnyElection, createAnyElection } from '../../election/index.ts'
+import { concatAll, fromHex, toHex } from '../../core/base/index.ts'
+import { encodePoint, GENERATOR, multiplySecret, sha256 } from '../../core/crypto/index.ts'
+import { exchangeQuestion, exchangeUuid } from '../../core/election/any/index.ts'
+import { type AnyElection, createAnyElection } from '../../core/election/index.ts'
 import {
   createTicketDecryption,
   createTicketShuffle,
@@ -16,11 +16,11 @@ import {
   transactionId,
   verifyTicketDecryption,
   verifyTicketShuffle,
-} from '../../ledger/index.ts'
-import { encodeRecord, recordRoot } from '../../ledger/record.ts'
-import { encodeNamedTicket } from '../../ledger/ticket-book.ts'
-import { signingBytes, type UnsignedTransaction } from '../../ledger/transaction-ssz.ts'
-import type { Tickets } from '../../ledger/types.ts'
+} from '../../core/ledger/index.ts'
+import { encodeRecord, recordRoot } from '../../core/ledger/state/record.ts'
+import { encodeNamedTicket } from '../../core/ledger/tickets/ticket-book.ts'
+import { signingBytes, type UnsignedTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { Tickets } from '../../core/ledger/types.ts'
 import {
   aChain,
   aDraft,
@@ -29,8 +29,8 @@ import {
   extend,
   recordOf,
   seededRandom,
-} from '../support/ledger-builders.ts'
-import { ELECTION, ticketOf } from '../support/ticket-builders.ts'
+} from '../support/ledger/ledger-builders.ts'
+import { ELECTION, ticketOf } from '../support/ledger/ticket-builders.ts'
 
 const FILE = new URL('./ledger/tickets.json', import.meta.url)
 type Vectors = Readonly<Record<string, string>>

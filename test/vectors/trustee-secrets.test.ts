@@ -6,7 +6,7 @@
 import { strict as assert } from 'node:assert'
 import { createHash, hkdfSync } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { toHex } from '../../base/index.ts'
+import { toHex } from '../../core/base/index.ts'
 import {
   ceremonyPolynomial,
   ceremonySeed,
@@ -15,8 +15,8 @@ import {
   trusteeSigningKey,
 } from '../../node/keys/trustee-secrets.ts'
 import { draftHash } from '../../node/trustee/views.ts'
-import { aDraft } from '../support/ledger-builders.ts'
-import { privateKeyOf } from '../support/parties.ts'
+import { privateKeyOf } from '../support/basics/parties.ts'
+import { aDraft } from '../support/ledger/ledger-builders.ts'
 
 const FILE = new URL('./node/trustee-secrets.json', import.meta.url)
 const SEED = privateKeyOf('a trustee')

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { atADesk } from '../../support/desk.ts'
+import { atADesk } from '../../support/desk/desk.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { openTab } from './clerk.ts'
 

@@ -1,6 +1,6 @@
 /**
  * Every page of the desk, in the states that the tests of `test/unit/desk` pass: axe finds no fault, and the page is no wider than a telephone. So a new page is checked as soon
- * as it has a test. (`test/support/desk.ts` has checked the HTML already.) The longest pages are also opened in all other languages, and axe checks one of them there.
+ * as it has a test. (`test/support/desk/desk.ts` has checked the HTML already.) The longest pages are also opened in all other languages, and axe checks one of them there.
  */
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
@@ -10,9 +10,9 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { isAsset, readAsset } from '../../../desk/assets.ts'
-import { kindsIn } from '../../support/kept-pages.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { isAsset, readAsset } from '../../../apps/desk/assets.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { kindsIn } from '../../support/desk/kept-pages.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { faultsOf } from '../vote/screen.ts'
 

@@ -1,5 +1,5 @@
 /** `npm run scenario -- michigan` with a few voters. */
-import { michigan } from '../../elections/michigan.ts'
+import { michigan } from '../../rehearsals/michigan.ts'
 import { holdSmall } from './small.ts'
 
 describe('a convention', () => {

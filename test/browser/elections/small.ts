@@ -1,7 +1,7 @@
 /** Holds a scenario with a few voters on one validator. */
 
 import { requireBuild } from '../../e2e/processes.ts'
-import type { Size } from '../../elections/verneuil.ts'
+import type { Size } from '../../rehearsals/verneuil.ts'
 import { requireChromium } from '../chromium.ts'
 
 /** Returns the body of a test. */

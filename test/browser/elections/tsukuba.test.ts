@@ -1,5 +1,5 @@
 /** `npm run scenario -- tsukuba` with a few voters. */
-import { tsukuba } from '../../elections/tsukuba.ts'
+import { tsukuba } from '../../rehearsals/tsukuba.ts'
 import { holdSmall } from './small.ts'
 
 describe('a city whose voters log in', () => {

@@ -1,5 +1,5 @@
 /** `npm run scenario -- verneuil` with a few voters. */
-import { verneuil } from '../../elections/verneuil.ts'
+import { verneuil } from '../../rehearsals/verneuil.ts'
 import { holdSmall } from './small.ts'
 
 describe('three communes', () => {

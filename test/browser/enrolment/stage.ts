@@ -3,16 +3,20 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
-import { fromHex } from '../../../base/index.ts'
+import { readFacts } from '../../../apps/enrolment/facts.ts'
+import type { DeskDependencies } from '../../../apps/enrolment/index.ts'
 import type { HandedTicket } from '../../../client/index.ts'
-import { publicCredentialsJson } from '../../../election/index.ts'
-import { readFacts } from '../../../enrolment/facts.ts'
-import type { DeskDependencies } from '../../../enrolment/index.ts'
+import { fromHex } from '../../../core/base/index.ts'
+import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
 import { psephosJson, requireBuild, until } from '../../e2e/processes.ts'
 import { DRAFT, draft, publish } from '../../e2e/town.ts'
-import { anEnrolmentDesk, type TestDesk } from '../../support/enrolment-desk.ts'
-import { anIdentityProvider, type IdentityProvider, type People } from '../../support/identity-provider.ts'
+import { anEnrolmentDesk, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
+import {
+  anIdentityProvider,
+  type IdentityProvider,
+  type People,
+} from '../../support/enrolment/identity-provider.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { aTownWithPages, freePorts, type PagesTown } from '../town.ts'
 

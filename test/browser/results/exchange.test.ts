@@ -1,19 +1,19 @@
 /** The pages of a network in which voters exchange tickets for credentials. Two peers in this process answer from a test's chain. */
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
-import { toHex } from '../../../base/index.ts'
-import { genesisFile } from '../../../ledger/index.ts'
-import { siteFiles } from '../../../web/index.ts'
-import { viewOf } from '../../support/certified-peers.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { genesisFile } from '../../../core/ledger/index.ts'
+import { siteFiles } from '../../../node/web/index.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
 import {
   draftExchanges,
   exchangingVoters,
   holdExchange,
   openExchange,
   type TestExchanges,
-} from '../../support/exchanges.ts'
-import { aChain, aGenesis, type TestChain } from '../../support/ledger-builders.ts'
-import { aWebPeer, type WebPeer } from '../../support/web-peers.ts'
+} from '../../support/ledger/exchanges.ts'
+import { aChain, aGenesis, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { type Site, serve } from '../site.ts'
 

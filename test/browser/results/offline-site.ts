@@ -1,5 +1,5 @@
 /** The built pages on a site without a network: its nodes do not exist. */
-import { siteFiles } from '../../../web/index.ts'
+import { siteFiles } from '../../../node/web/index.ts'
 import { type Site, serve } from '../site.ts'
 
 /** Serves the pages with the headers of the product that matter to scripts. */

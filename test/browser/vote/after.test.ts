@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
-import { unwrap } from '../../../base/index.ts'
 import { verifyChallenge } from '../../../client/index.ts'
 import { Voter } from '../../../client/programs.ts'
+import { unwrap } from '../../../core/base/index.ts'
 import { assertScreen, atHeading } from './screen.ts'
 import { aBrowser, onStage, type Stage, savedWith, toCheck } from './stage.ts'
 

@@ -1,7 +1,7 @@
 /** The election of a club with each kind of question that is no ordinary choice. */
-import { trialQuestion } from '../../../desk/trial/draft.ts'
-import type { AnyQuestion } from '../../../election/index.ts'
-import type { TrialFile } from '../../../pages/index.ts'
+import { trialQuestion } from '../../../apps/desk/trial/draft.ts'
+import type { TrialFile } from '../../../apps/pages/index.ts'
+import type { AnyQuestion } from '../../../core/election/index.ts'
 
 export const CODE = 'TRiAL-7nKw4p-Hx9Qd-m3VbYe'
 const UUID = 'CLubEect1oN234'

@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import axe from 'axe-core'
 import type { Page } from 'playwright-core'
-import { LANGUAGES } from '../../../pages/parts/languages.ts'
-import { htmlFaults } from '../../support/html.ts'
-import { kindsIn } from '../../support/kept-pages.ts'
+import { LANGUAGES } from '../../../apps/pages/parts/languages.ts'
+import { htmlFaults } from '../../support/desk/html.ts'
+import { kindsIn } from '../../support/desk/kept-pages.ts'
 
 const TREES = join(import.meta.dirname, '../trees')
 

@@ -1,8 +1,8 @@
 /** The voters' page for drafts, without a desk and without a network: it has all screens, and encrypts nothing. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { TrialFile } from '../../../pages/index.ts'
-import { ROOT } from '../../support/source-files.ts'
+import type { TrialFile } from '../../../apps/pages/index.ts'
+import { ROOT } from '../../support/source/source-files.ts'
 import { policyOf, type Site, serve } from '../site.ts'
 
 const PAGE = `<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">

@@ -1,7 +1,7 @@
 /** What voters read when something is wrong: mistakes, lost connections, and votes that are not open. */
 import assert from 'node:assert/strict'
-import { unwrap } from '../../../base/index.ts'
 import { verifyReceipt } from '../../../client/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
 import { press, tabTo } from './keyboard.ts'
 import { assertEveryLanguage, assertScreen, atHeading } from './screen.ts'
 import {

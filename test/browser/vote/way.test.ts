@@ -1,7 +1,7 @@
 /** The way of a voter from the letter to the receipt, in a real browser with real nodes. */
 import assert from 'node:assert/strict'
-import { unwrap } from '../../../base/index.ts'
 import { verifyReceipt } from '../../../client/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
 import { press, tabTo } from './keyboard.ts'
 import { assertEveryLanguage, assertScreen, atHeading } from './screen.ts'
 import { aBrowser, onStage, type Stage, savedWith, toCheck } from './stage.ts'

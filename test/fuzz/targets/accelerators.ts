@@ -1,8 +1,14 @@
 /** What travels beside ballots. */
 
-import { ok, refuse } from '../../../base/index.ts'
-import { decodeCoordinates, encodeCoordinates, GENERATOR, IDENTITY, multiply } from '../../../crypto/index.ts'
-import { verifyAccelerated } from '../../../election/index.ts'
+import { ok, refuse } from '../../../core/base/index.ts'
+import {
+  decodeCoordinates,
+  encodeCoordinates,
+  GENERATOR,
+  IDENTITY,
+  multiply,
+} from '../../../core/crypto/index.ts'
+import { verifyAccelerated } from '../../../core/election/index.ts'
 import { anAcceleratedBallot, asSent, TOOLS } from '../../support/election/accelerated.ts'
 import { anElection, aQuestion } from '../../support/election/builders.ts'
 import { ofBytes } from '../target.ts'
@@ -14,7 +20,7 @@ export function accelerators(): readonly Target[] {
     ofBytes(
       {
         name: 'coordinates of points',
-        covers: 'crypto/coordinates.ts decodeCoordinates',
+        covers: 'core/crypto/coordinates.ts decodeCoordinates',
         form: 'bytes',
         samples: [encodeCoordinates(points), encodeCoordinates([points[2]!]), new Uint8Array()],
       },
@@ -32,7 +38,7 @@ function ofOneBallot(): Target {
   const target = ofBytes(
     {
       name: 'accelerator',
-      covers: 'election/verify-accelerated.ts verifyAccelerated',
+      covers: 'core/election/verify-accelerated.ts verifyAccelerated',
       form: 'bytes',
       samples: [right],
     },

@@ -1,14 +1,14 @@
 /** Boards as archives: the container, the board in it, what an auditor and a client make of it. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { ok, refuse } from '../../../base/index.ts'
 import { createBoardCheck } from '../../../client/archive/board-check.ts'
-import { archiveDirectory, writeArchive } from '../../../election/archive.ts'
-import * as election from '../../../election/index.ts'
-import { encodeTar } from '../../../election/tar.ts'
+import { ok, refuse } from '../../../core/base/index.ts'
+import { archiveDirectory, writeArchive } from '../../../core/election/archive.ts'
+import * as election from '../../../core/election/index.ts'
+import { encodeTar } from '../../../core/election/tar.ts'
 import { pack, rehashed, unpack } from '../../support/election/archive-files.ts'
 import { decodeTar } from '../../support/election/whole-tar.ts'
-import { ROOT } from '../../support/source-files.ts'
+import { ROOT } from '../../support/source/source-files.ts'
 import { recordings } from '../recordings.ts'
 import { ofBytes, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
@@ -24,17 +24,17 @@ export function archives(): readonly Target[] {
   const small = writeArchive(1_800_000_000, whole.entries.slice(0, 2))
   const samples = [...made, small, archiveOf('small-weights-blank.bel')]
   return [
-    ofBytes({ name: 'tar', covers: 'election/tar.ts tarFiles', samples }, decodeTar, ({ files, time }) =>
+    ofBytes({ name: 'tar', covers: 'core/election/tar.ts tarFiles', samples }, decodeTar, ({ files, time }) =>
       encodeTar(files, time),
     ),
     tarUnderChecksums(made),
     ofBytes(
-      { name: 'archive', covers: 'election/archive.ts readArchive', samples },
+      { name: 'archive', covers: 'core/election/archive.ts readArchive', samples },
       election.readArchive,
       ({ timestamp, entries }) => writeArchive(timestamp, entries),
     ),
     ofBytes(
-      { name: 'archive, unread', covers: 'election/archive.ts archiveDirectory', samples },
+      { name: 'archive, unread', covers: 'core/election/archive.ts archiveDirectory', samples },
       archiveDirectory,
     ),
     audit(),
@@ -42,7 +42,7 @@ export function archives(): readonly Target[] {
     ofBytes(
       {
         name: 'comparison of archives',
-        covers: 'election/compare.ts compareArchives',
+        covers: 'core/election/compare.ts compareArchives',
         samples: [whole.archive],
       },
       (bytes) => {
@@ -56,7 +56,7 @@ export function archives(): readonly Target[] {
 /** Headers of a tar whose checksums are always right: mutations get past them. */
 function tarUnderChecksums(samples: readonly Uint8Array[]): Target {
   return ofBytes(
-    { name: 'tar under its checksums', covers: 'election/tar.ts tarFiles', form: 'bytes', samples },
+    { name: 'tar under its checksums', covers: 'core/election/tar.ts tarFiles', form: 'bytes', samples },
     (bytes) => decodeTar(withChecksums(bytes)),
   )
 }
@@ -89,7 +89,7 @@ const boardSamples = (): readonly string[] =>
 function audit(): Target {
   const named = {
     name: 'audit of a board',
-    covers: 'election/audit/audit.ts auditArchive',
+    covers: 'core/election/audit/audit.ts auditArchive',
     samples: boardSamples(),
   }
   const why =

@@ -1,9 +1,9 @@
 /** Messages between trustees of a ceremony, as they are once decrypted: their encryption is right, whatever is in it. */
-import { utf8 } from '../../../base/index.ts'
-import { CCM_NONCE_BYTES, encryptCcm, MAX_CCM_BYTES } from '../../../crypto/ccm/index.ts'
-import { GENERATOR, multiplySecret, pointToHex, sha256 } from '../../../crypto/index.ts'
-import { openMessage, shareWithin } from '../../../election/ceremony/share.ts'
-import { type EncryptedShare, polynomialAt } from '../../../election/index.ts'
+import { utf8 } from '../../../core/base/index.ts'
+import { CCM_NONCE_BYTES, encryptCcm, MAX_CCM_BYTES } from '../../../core/crypto/ccm/index.ts'
+import { GENERATOR, multiplySecret, pointToHex, sha256 } from '../../../core/crypto/index.ts'
+import { openMessage, shareWithin } from '../../../core/election/ceremony/share.ts'
+import { type EncryptedShare, polynomialAt } from '../../../core/election/index.ts'
 import { seeded } from '../../support/election/builders.ts'
 import { ceremonyMembers, sharePlace } from '../../support/election/ceremony.ts'
 import { channelText, secretText, signedText } from '../../support/election/cheating-dealer.ts'
@@ -36,7 +36,7 @@ export function ceremonyMessages(): readonly Target[] {
     ofText(
       {
         name: 'message of a member',
-        covers: 'election/ceremony/share.ts openMessage',
+        covers: 'core/election/ceremony/share.ts openMessage',
         samples: [signed(inChannel(secret)), signed(inChannel(''))],
       },
       (text) => openMessage(dealer.verification, recipient.encryption, sealed(text), sharedSecret),
@@ -45,7 +45,7 @@ export function ceremonyMessages(): readonly Target[] {
       ofText(
         {
           name: 'message of a member under its signature',
-          covers: 'election/ceremony/share.ts openMessage',
+          covers: 'core/election/ceremony/share.ts openMessage',
           samples: [inChannel(secret), inChannel('')],
         },
         (text) => openMessage(dealer.verification, recipient.encryption, sealed(signed(text)), sharedSecret),
@@ -55,7 +55,7 @@ export function ceremonyMessages(): readonly Target[] {
       ofText(
         {
           name: 'share under its signature',
-          covers: 'election/ceremony/share.ts shareWithin',
+          covers: 'core/election/ceremony/share.ts shareWithin',
           samples: [secret],
         },
         (text) => shareWithin(place, sealed(signed(inChannel(text))), sharedSecret),

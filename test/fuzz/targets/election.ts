@@ -1,8 +1,8 @@
 /** Decoders of the Belenios protocol: JSON of the board, compact forms, ceremonies. */
 
-import { decodeProofsFile } from '../../../election/audit/proofs-file.ts'
-import { decodeProof, encodeProof } from '../../../election/compact.ts'
-import { parsePartialDecryption } from '../../../election/decryption.ts'
+import { decodeProofsFile } from '../../../core/election/audit/proofs-file.ts'
+import { decodeProof, encodeProof } from '../../../core/election/compact.ts'
+import { parsePartialDecryption } from '../../../core/election/decryption.ts'
 import {
   archiveHeaderJson,
   parseArchiveHeader,
@@ -10,11 +10,11 @@ import {
   parseOwned,
   parseSetup,
   setupJson,
-} from '../../../election/events.ts'
-import * as election from '../../../election/index.ts'
-import { ownedDecryptionJson } from '../../../election/index.ts'
-import { parseResult, resultJson } from '../../../election/result.ts'
-import { parseSizedTally, parseTally, sizedTallyJson, tallyJson } from '../../../election/tally.ts'
+} from '../../../core/election/events.ts'
+import * as election from '../../../core/election/index.ts'
+import { ownedDecryptionJson } from '../../../core/election/index.ts'
+import { parseResult, resultJson } from '../../../core/election/result.ts'
+import { parseSizedTally, parseTally, sizedTallyJson, tallyJson } from '../../../core/election/tally.ts'
 import { SIX_CIPHERTEXTS } from '../../support/election/builders.ts'
 import { hexBytes, recordings, vectors } from '../recordings.ts'
 import { ofBytes, ofJson, ofText } from '../target.ts'
@@ -33,25 +33,29 @@ export function boardFiles(): readonly Target[] {
     ofBytes(
       {
         name: 'file of factor proofs',
-        covers: 'election/audit/proofs-file.ts decodeProofsFile',
+        covers: 'core/election/audit/proofs-file.ts decodeProofsFile',
         form: 'json',
         samples: [proofsFile],
       },
       decodeProofsFile,
     ),
     ofText(
-      { name: 'event of the board', covers: 'election/events.ts parseEvent', samples: events.slice(0, 8) },
+      {
+        name: 'event of the board',
+        covers: 'core/election/events.ts parseEvent',
+        samples: events.slice(0, 8),
+      },
       parseEvent,
     ),
     ofText(
-      { name: 'setup', covers: 'election/events.ts parseSetup', samples: [setup] },
+      { name: 'setup', covers: 'core/election/events.ts parseSetup', samples: [setup] },
       parseSetup,
       ({ election: e, trustees: t, credentials: c }) => setupJson(e, t, c),
     ),
     ofText(
       {
         name: 'owned payload',
-        covers: 'election/events.ts parseOwned',
+        covers: 'core/election/events.ts parseOwned',
         samples: [ownedDecryptionJson(2, hash(4))],
       },
       parseOwned,
@@ -60,7 +64,7 @@ export function boardFiles(): readonly Target[] {
     ofText(
       {
         name: 'header of an archive',
-        covers: 'election/events.ts parseArchiveHeader',
+        covers: 'core/election/events.ts parseArchiveHeader',
         samples: [archiveHeaderJson(1_800_000_000), archiveHeaderJson(5)],
       },
       parseArchiveHeader,
@@ -68,7 +72,7 @@ export function boardFiles(): readonly Target[] {
     ofText(
       {
         name: 'election',
-        covers: 'election/election.ts parseElection',
+        covers: 'core/election/election.ts parseElection',
         samples: both.map((one) => one.election.json),
       },
       election.parseElection,
@@ -77,7 +81,7 @@ export function boardFiles(): readonly Target[] {
     ofJson(
       {
         name: 'questions',
-        covers: 'election/questions.ts parseQuestions',
+        covers: 'core/election/questions.ts parseQuestions',
         samples: both.map((one) => JSON.parse(election.questionsJson(one.election.questions))),
       },
       election.parseQuestions,
@@ -85,7 +89,7 @@ export function boardFiles(): readonly Target[] {
     ofText(
       {
         name: 'ballot in JSON',
-        covers: 'election/ballot-json.ts parseBallot',
+        covers: 'core/election/ballot-json.ts parseBallot',
         samples: whole.ballots.map(election.ballotJson),
       },
       election.parseBallot,
@@ -94,21 +98,25 @@ export function boardFiles(): readonly Target[] {
     ofText(
       {
         name: 'ballot without a signature in JSON',
-        covers: 'election/ballot-json.ts parseUnsignedBallot',
+        covers: 'core/election/ballot-json.ts parseUnsignedBallot',
         samples: whole.ballots.map(election.unsignedBallotJson),
       },
       election.parseUnsignedBallot,
       election.unsignedBallotJson,
     ),
     ofText(
-      { name: 'tally in JSON', covers: 'election/tally.ts parseTally', samples: [tallyJson(whole.tally)] },
+      {
+        name: 'tally in JSON',
+        covers: 'core/election/tally.ts parseTally',
+        samples: [tallyJson(whole.tally)],
+      },
       parseTally,
       tallyJson,
     ),
     ofText(
       {
         name: 'size of a tally',
-        covers: 'election/tally.ts parseSizedTally',
+        covers: 'core/election/tally.ts parseSizedTally',
         samples: [sizedTallyJson(3, 3n, hash(1)), sizedTallyJson(3, 2n ** 40n, hash(1))],
       },
       parseSizedTally,
@@ -116,7 +124,7 @@ export function boardFiles(): readonly Target[] {
     ofText(
       {
         name: 'partial decryption in JSON',
-        covers: 'election/decryption.ts parsePartialDecryption',
+        covers: 'core/election/decryption.ts parsePartialDecryption',
         samples: whole.decryptions.map(election.partialDecryptionJson),
       },
       parsePartialDecryption,
@@ -125,7 +133,7 @@ export function boardFiles(): readonly Target[] {
     ofText(
       {
         name: 'result',
-        covers: 'election/result.ts parseResult',
+        covers: 'core/election/result.ts parseResult',
         samples: both.map(({ result }) => resultJson(result!)),
       },
       parseResult,
@@ -134,7 +142,7 @@ export function boardFiles(): readonly Target[] {
     ofText(
       {
         name: 'roll',
-        covers: 'election/roll.ts parsePublicCredentials',
+        covers: 'core/election/roll.ts parsePublicCredentials',
         samples: [
           election.publicCredentialsJson(whole.roll, false),
           election.publicCredentialsJson(weighted.roll, true),
@@ -146,7 +154,7 @@ export function boardFiles(): readonly Target[] {
     ofText(
       {
         name: 'trustees',
-        covers: 'election/trustees.ts parseTrustees',
+        covers: 'core/election/trustees.ts parseTrustees',
         samples: [...both.map(({ trustees }) => election.trusteesJson(trustees)), thresholdTrustees()],
       },
       election.parseTrustees,
@@ -155,7 +163,7 @@ export function boardFiles(): readonly Target[] {
     ofText(
       {
         name: 'credential',
-        covers: 'election/credentials.ts isCredential',
+        covers: 'core/election/credentials.ts isCredential',
         form: 'text',
         samples: whole.voters.map(({ credential }) => credential),
       },
@@ -187,7 +195,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: 'ballot',
-        covers: 'election/ballot-ssz.ts decodeBallot',
+        covers: 'core/election/ballot-ssz.ts decodeBallot',
         samples: whole.ballots.map(election.encodeBallot),
       },
       election.decodeBallot,
@@ -196,7 +204,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: 'tally',
-        covers: 'election/tally.ts decodeTally',
+        covers: 'core/election/tally.ts decodeTally',
         samples: [election.encodeTally(whole.tally)],
       },
       (input) => election.decodeTally(ciphertexts, input),
@@ -205,7 +213,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: 'partial decryption',
-        covers: 'election/decryption-ssz.ts decodePartialDecryption',
+        covers: 'core/election/decryption-ssz.ts decodePartialDecryption',
         samples: whole.decryptions.map(election.encodePartialDecryption),
       },
       election.decodePartialDecryption,
@@ -214,7 +222,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: "trustee's key",
-        covers: 'election/trustees.ts decodeTrusteeKey',
+        covers: 'core/election/trustees.ts decodeTrusteeKey',
         samples: [election.encodeTrusteeKey(single.key)],
       },
       election.decodeTrusteeKey,
@@ -223,7 +231,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: 'proof',
-        covers: 'election/compact.ts decodeProof',
+        covers: 'core/election/compact.ts decodeProof',
         form: 'bytes',
         samples: [encodeProof({ challenge: 5n, response: 7n })],
       },
@@ -233,7 +241,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: 'certificate of a ceremony',
-        covers: 'election/ceremony/certificate.ts decodeTrusteeCertificate',
+        covers: 'core/election/ceremony/certificate.ts decodeTrusteeCertificate',
         form: 'bytes',
         samples: pinned('certificate'),
       },
@@ -243,7 +251,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: 'polynomial',
-        covers: 'election/ceremony/polynomial.ts decodePublicPolynomial',
+        covers: 'core/election/ceremony/polynomial.ts decodePublicPolynomial',
         form: 'bytes',
         samples: pinned('polynomial'),
       },
@@ -253,7 +261,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: 'share',
-        covers: 'election/ceremony/share.ts decodeShare',
+        covers: 'core/election/ceremony/share.ts decodeShare',
         form: 'bytes',
         samples: pinned('share'),
       },
@@ -263,7 +271,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: 'complaint',
-        covers: 'election/ceremony/complaint.ts decodeComplaint',
+        covers: 'core/election/ceremony/complaint.ts decodeComplaint',
         form: 'bytes',
         samples: pinned('complaint'),
       },
@@ -273,7 +281,7 @@ export function compactForms(): readonly Target[] {
     ofBytes(
       {
         name: "member's key",
-        covers: 'election/ceremony/member-key.ts decodeMemberKey',
+        covers: 'core/election/ceremony/member-key.ts decodeMemberKey',
         form: 'bytes',
         samples: pinned('member key'),
       },

@@ -1,14 +1,15 @@
 /** What enrolment desks read: entries of voters' devices, their settings and keys, and the evidence of other desks. */
-import { toHex, utf8 } from '../../../base/index.ts'
-import { createCredential } from '../../../election/index.ts'
-import { readEntry } from '../../../enrolment/entry.ts'
-import { parseHead } from '../../../enrolment/evidence.ts'
-import { parseDeskKey } from '../../../enrolment/key.ts'
-import { parseSettings } from '../../../enrolment/settings.ts'
-import { OfficeError } from '../../../office/error.ts'
-import { aDeskKey } from '../../support/enrolment-desk.ts'
-import { privateKeyOf, seededRandom } from '../../support/ledger-builders.ts'
-import { anOpenEntry } from '../../support/log-in-entries.ts'
+
+import { readEntry } from '../../../apps/enrolment/entry.ts'
+import { parseHead } from '../../../apps/enrolment/evidence.ts'
+import { parseDeskKey } from '../../../apps/enrolment/key.ts'
+import { parseSettings } from '../../../apps/enrolment/settings.ts'
+import { OfficeError } from '../../../apps/office/error.ts'
+import { toHex, utf8 } from '../../../core/base/index.ts'
+import { createCredential } from '../../../core/election/index.ts'
+import { aDeskKey } from '../../support/enrolment/enrolment-desk.ts'
+import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
+import { privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { declared, ofJson, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
 
@@ -42,13 +43,13 @@ export function enrolmentDesks(): readonly Target[] {
   }
   return [
     ofJson(
-      { name: 'entry of a log-in', covers: 'enrolment/entry.ts readEntry', samples: [entry] },
+      { name: 'entry of a log-in', covers: 'apps/enrolment/entry.ts readEntry', samples: [entry] },
       readEntry,
     ),
     ofText(
       {
         name: 'settings of an enrolment desk',
-        covers: 'enrolment/settings.ts parseSettings',
+        covers: 'apps/enrolment/settings.ts parseSettings',
         samples: [JSON.stringify(settings)],
       },
       (text) => declared(OfficeError, () => parseSettings(text, 'enrolment.yaml')),
@@ -56,7 +57,7 @@ export function enrolmentDesks(): readonly Target[] {
     ofText(
       {
         name: 'key of an enrolment desk',
-        covers: 'enrolment/key.ts parseDeskKey',
+        covers: 'apps/enrolment/key.ts parseDeskKey',
         samples: [
           JSON.stringify({ kind: 'psephos enrolment desk', ...PLACE, ...key, privateKey: toHex(privateKey) }),
         ],
@@ -66,7 +67,7 @@ export function enrolmentDesks(): readonly Target[] {
     ofText(
       {
         name: 'evidence of an enrolment desk',
-        covers: 'enrolment/evidence.ts parseHead',
+        covers: 'apps/enrolment/evidence.ts parseHead',
         samples: [JSON.stringify({ ...evidence, key, providerKeys: [{ kty: 'RSA', n: 'AQ', e: 'AQAB' }] })],
       },
       (text) => declared(OfficeError, () => parseHead('desk.evidence', text)),

@@ -1,8 +1,8 @@
 /** Decoders of the ledger: transactions, blocks, states, drafts, the genesis file. */
-import { concat, equalBytes, fromHex, toHex, unwrap } from '../../../base/index.ts'
-import { anyQuestionsJson } from '../../../election/index.ts'
-import { decodeAmendments, encodeAmendments } from '../../../ledger/amendments.ts'
-import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../../../ledger/ceremony-ssz.ts'
+import { concat, equalBytes, fromHex, toHex, unwrap } from '../../../core/base/index.ts'
+import { anyQuestionsJson } from '../../../core/election/index.ts'
+import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../../../core/ledger/ceremony/ceremony-ssz.ts'
+import { decodeAmendments, encodeAmendments } from '../../../core/ledger/governance/amendments.ts'
 import {
   type Conviction,
   decodeConviction,
@@ -11,15 +11,15 @@ import {
   encodeConviction,
   encodeConvictions,
   encodeEquivocation,
-} from '../../../ledger/evidence-ssz.ts'
-import { decodeGovernance, encodeGovernance } from '../../../ledger/governance-ssz.ts'
-import { headCodec } from '../../../ledger/image.ts'
-import * as ledger from '../../../ledger/index.ts'
-import { decodeMeasure, encodeMeasure } from '../../../ledger/measure.ts'
-import { decodeNamedTicket, encodeNamedTicket } from '../../../ledger/ticket-book.ts'
-import { stageCeremony, stageRecord } from '../../support/ceremony-stage.ts'
-import { aChange, aMotion, anApproval, NEXT_RELEASE } from '../../support/governance-builders.ts'
-import { aChain, aGenesis, aTrustee, extend } from '../../support/ledger-builders.ts'
+} from '../../../core/ledger/governance/evidence-ssz.ts'
+import { decodeGovernance, encodeGovernance } from '../../../core/ledger/governance/governance-ssz.ts'
+import { decodeMeasure, encodeMeasure } from '../../../core/ledger/governance/measure.ts'
+import * as ledger from '../../../core/ledger/index.ts'
+import { headCodec } from '../../../core/ledger/state/image.ts'
+import { decodeNamedTicket, encodeNamedTicket } from '../../../core/ledger/tickets/ticket-book.ts'
+import { stageCeremony, stageRecord } from '../../support/ledger/ceremony-stage.ts'
+import { aChange, aMotion, anApproval, NEXT_RELEASE } from '../../support/ledger/governance-builders.ts'
+import { aChain, aGenesis, aTrustee, extend } from '../../support/ledger/ledger-builders.ts'
 import { aVoterOf, packedEntries, recordings, unpackedEntries } from '../recordings.ts'
 import { ofBytes, ofJson } from '../target.ts'
 import type { Target } from '../types.ts'
@@ -49,19 +49,30 @@ export function chainDecoders(): readonly Target[] {
     .slice(0, 6)
   return [
     ofBytes(
-      { name: 'transaction', covers: 'ledger/transaction-ssz.ts decodeTransaction', samples: transactions },
+      {
+        name: 'transaction',
+        covers: 'core/ledger/transactions/transaction-ssz.ts decodeTransaction',
+        samples: transactions,
+      },
       ledger.decodeTransaction,
       ledger.encodeTransaction,
     ),
     ofBytes(
-      { name: 'transaction with its id', covers: 'ledger/decoded.ts decodeWithId', samples: transactions },
+      {
+        name: 'transaction with its id',
+        covers: 'core/ledger/transactions/decoded.ts decodeWithId',
+        samples: transactions,
+      },
       ledger.decodeWithId,
       ({ transaction }) => ledger.encodeTransaction(transaction),
     ),
     ofBytes(
       {
         name: 'transaction whose ballot stays in its bytes',
-        covers: ['ledger/decoded.ts decodeSparing', 'ledger/decoded.ts decodeSparingWithId'],
+        covers: [
+          'core/ledger/transactions/decoded.ts decodeSparing',
+          'core/ledger/transactions/decoded.ts decodeSparingWithId',
+        ],
         samples: transactions,
       },
       (bytes) =>
@@ -69,14 +80,18 @@ export function chainDecoders(): readonly Target[] {
       ({ transaction }) => ledger.encodeTransaction(transaction),
     ),
     ofBytes(
-      { name: 'block', covers: 'ledger/block.ts decodeBlock', samples: blocks.map(({ bytes }) => bytes) },
+      {
+        name: 'block',
+        covers: 'core/ledger/blocks/block.ts decodeBlock',
+        samples: blocks.map(({ bytes }) => bytes),
+      },
       ledger.decodeBlock,
       ledger.encodeBlock,
     ),
     ofBytes(
       {
         name: 'whole block',
-        covers: 'ledger/whole-block.ts decodeWholeBlock',
+        covers: 'core/ledger/blocks/whole-block.ts decodeWholeBlock',
         samples: blocks.map(({ bytes }) => bytes),
       },
       ledger.decodeWholeBlock,
@@ -86,7 +101,7 @@ export function chainDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'block by reference',
-        covers: 'ledger/referring-block.ts decodeReferring',
+        covers: 'core/ledger/blocks/referring-block.ts decodeReferring',
         samples: blocks.map(({ bytes }, index) =>
           index % 2 === 0 ? bytes : ledger.encodeReferring(unwrap(ledger.decodeWholeBlock(bytes))),
         ),
@@ -101,7 +116,7 @@ export function chainDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'header',
-        covers: 'ledger/block.ts decodeHeader',
+        covers: 'core/ledger/blocks/block.ts decodeHeader',
         form: 'bytes',
         samples: blocks.map(({ block }) => ledger.encodeHeader(block.header)),
       },
@@ -111,7 +126,7 @@ export function chainDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'named ticket',
-        covers: 'ledger/ticket-book.ts decodeNamedTicket',
+        covers: 'core/ledger/tickets/ticket-book.ts decodeNamedTicket',
         samples: ([0, 2] as const).map((signers) =>
           encodeNamedTicket({
             ticket: new Uint8Array(32).fill(7),
@@ -144,7 +159,7 @@ function convictionDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'evidence on the chain',
-        covers: 'ledger/evidence-ssz.ts decodeEquivocation',
+        covers: 'core/ledger/governance/evidence-ssz.ts decodeEquivocation',
         form: 'bytes',
         samples: evidence,
       },
@@ -154,7 +169,7 @@ function convictionDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'conviction',
-        covers: 'ledger/evidence-ssz.ts decodeConviction',
+        covers: 'core/ledger/governance/evidence-ssz.ts decodeConviction',
         form: 'bytes',
         samples: [1, 2].map((number) => encodeConviction(conviction(number))),
       },
@@ -164,7 +179,7 @@ function convictionDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'convictions',
-        covers: 'ledger/evidence-ssz.ts decodeConvictions',
+        covers: 'core/ledger/governance/evidence-ssz.ts decodeConvictions',
         form: 'bytes',
         samples: [[], [conviction(1), conviction(2)]].map(encodeConvictions),
       },
@@ -186,7 +201,7 @@ function governanceDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'measure',
-        covers: 'ledger/measure.ts decodeMeasure',
+        covers: 'core/ledger/governance/measure.ts decodeMeasure',
         form: 'bytes',
         samples: [motion.measure, ...AMENDING].map(encodeMeasure),
       },
@@ -196,7 +211,7 @@ function governanceDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'amendments',
-        covers: 'ledger/amendments.ts decodeAmendments',
+        covers: 'core/ledger/governance/amendments.ts decodeAmendments',
         samples: [
           encodeAmendments(AMENDING.map((measure, i) => ({ measure, decided: i, isAccepted: i > 0 }))),
         ],
@@ -207,7 +222,7 @@ function governanceDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'governance',
-        covers: 'ledger/governance-ssz.ts decodeGovernance',
+        covers: 'core/ledger/governance/governance-ssz.ts decodeGovernance',
         samples: states.map((state) => encodeGovernance(ledger.governance(state))),
       },
       decodeGovernance,
@@ -216,7 +231,7 @@ function governanceDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'proof of governance',
-        covers: 'ledger/answers-ssz.ts decodeGovernanceProof',
+        covers: 'core/ledger/proofs/answers-ssz.ts decodeGovernanceProof',
         samples: states.map((state) => ledger.encodeGovernanceProof(ledger.proveGovernance(state))),
       },
       ledger.decodeGovernanceProof,
@@ -243,7 +258,7 @@ export function stateDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'record',
-        covers: 'ledger/record.ts decodeRecord',
+        covers: 'core/ledger/state/record.ts decodeRecord',
         samples: stages.map((stage) => ledger.encodeRecord(stageRecord(stage))),
       },
       ledger.decodeRecord,
@@ -253,7 +268,7 @@ export function stateDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'ceremony',
-        covers: 'ledger/ceremony-ssz.ts decodeCeremony',
+        covers: 'core/ledger/ceremony/ceremony-ssz.ts decodeCeremony',
         samples: stages.map((stage) => encodeCeremony(stageCeremony(stage))),
       },
       decodeCeremony,
@@ -262,7 +277,7 @@ export function stateDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'ceremony under a root',
-        covers: 'ledger/proofs.ts verifyCeremony',
+        covers: 'core/ledger/proofs/proofs.ts verifyCeremony',
         samples: stages.map((stage) => encodeCeremony(stageCeremony(stage))),
       },
       (bytes) => {
@@ -274,12 +289,18 @@ export function stateDecoders(): readonly Target[] {
       },
     ),
     ofBytes(
-      { name: 'head of an image', covers: 'ledger/image.ts headCodec', form: 'bytes', samples: [head[1]] },
+      {
+        name: 'head of an image',
+        covers: 'core/ledger/state/image.ts headCodec',
+        form: 'bytes',
+        samples: [head[1]],
+      },
       headCodec.decode,
       headCodec.encode,
     ),
-    ofBytes({ name: 'image of a state', covers: 'ledger/load.ts loadState', samples: images }, (bytes) =>
-      ledger.loadState(chain.genesis, chain.networkId, unpackedEntries(bytes)),
+    ofBytes(
+      { name: 'image of a state', covers: 'core/ledger/state/load.ts loadState', samples: images },
+      (bytes) => ledger.loadState(chain.genesis, chain.networkId, unpackedEntries(bytes)),
     ),
   ]
 }
@@ -295,7 +316,7 @@ function answerDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'proof about an election',
-        covers: 'ledger/answers-ssz.ts decodeElectionProof',
+        covers: 'core/ledger/proofs/answers-ssz.ts decodeElectionProof',
         samples: uuids.map((of) => ledger.encodeElectionProof(ledger.proveElection(state, of))),
       },
       ledger.decodeElectionProof,
@@ -304,7 +325,7 @@ function answerDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'proof of a summary',
-        covers: 'ledger/answers-ssz.ts decodeSummaryProof',
+        covers: 'core/ledger/proofs/answers-ssz.ts decodeSummaryProof',
         samples: uuids.map((of) => ledger.encodeSummaryProof(ledger.proveSummary(state, of))),
       },
       ledger.decodeSummaryProof,
@@ -313,7 +334,7 @@ function answerDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'proof about a ballot',
-        covers: 'ledger/answers-ssz.ts decodeBallotProof',
+        covers: 'core/ledger/proofs/answers-ssz.ts decodeBallotProof',
         samples: [
           { uuid, ballotId, credential },
           { uuid, ballotId: nobody, credential: nobody },
@@ -325,7 +346,7 @@ function answerDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'proof of the growth of a board',
-        covers: 'ledger/answers-ssz.ts decodeBoardGrowthProof',
+        covers: 'core/ledger/proofs/answers-ssz.ts decodeBoardGrowthProof',
         samples: uuids.map((of) => ledger.encodeBoardGrowthProof(ledger.proveBoardGrowth(state, of, 0))),
       },
       ledger.decodeBoardGrowthProof,
@@ -334,7 +355,7 @@ function answerDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'proof of the validators',
-        covers: 'ledger/answers-ssz.ts decodeValidatorsProof',
+        covers: 'core/ledger/proofs/answers-ssz.ts decodeValidatorsProof',
         samples: [ledger.encodeValidatorsProof(ledger.proveValidators(state))],
       },
       ledger.decodeValidatorsProof,
@@ -360,7 +381,7 @@ export function paperDecoders(): readonly Target[] {
     ofBytes(
       {
         name: 'genesis file',
-        covers: 'ledger/genesis.ts parseGenesis',
+        covers: 'core/ledger/genesis.ts parseGenesis',
         form: 'json',
         samples: [genesis, withAddresses].map(ledger.genesisFile),
       },
@@ -376,7 +397,10 @@ export function paperDecoders(): readonly Target[] {
         return parsed
       },
     ),
-    ofJson({ name: 'draft', covers: 'ledger/draft.ts parseDraft', samples: drafts }, ledger.parseDraft),
+    ofJson(
+      { name: 'draft', covers: 'core/ledger/elections/draft.ts parseDraft', samples: drafts },
+      ledger.parseDraft,
+    ),
   ]
 }
 

@@ -4,7 +4,7 @@ import { sentLightBlock } from '../../../client/light/block.ts'
 import { lightBlocksOf } from '../../../client/light/climb.ts'
 import { forkFile, verifyForkFile } from '../../../client/light/fork-file.ts'
 import { openLightStore } from '../../../client/light/store.ts'
-import { decodeHeaderOf, encodeHeader } from '../../../ledger/index.ts'
+import { decodeHeaderOf, encodeHeader } from '../../../core/ledger/index.ts'
 import * as network from '../../../network/index.ts'
 import { forkOf } from '../../support/light/adversaries/two-faced.ts'
 import { aLightChain, validatorNames } from '../../support/light/chain.ts'
@@ -49,7 +49,7 @@ export async function lightDecoders(): Promise<readonly Target[]> {
     ofBytes(
       {
         name: 'header of a block',
-        covers: 'ledger/block.ts decodeHeaderOf',
+        covers: 'core/ledger/blocks/block.ts decodeHeaderOf',
         form: 'bytes',
         samples: [encodeHeader(chain.header(1))],
       },

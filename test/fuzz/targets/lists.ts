@@ -1,17 +1,18 @@
 /** Lists of voters as people bring them: texts in any encoding, and workbooks. */
-import { ok, type Result, refuse } from '../../../base/index.ts'
-import { readCandidates, readChoice, readGrade, readRanking } from '../../../cli/voting/typed-answers.ts'
-import { readRankings } from '../../../office/counting/read.ts'
-import { readStructured } from '../../../office/reading/structured.ts'
-import { readTime } from '../../../office/reading/times.ts'
-import { readVoterList } from '../../../office/voters/voter-list.ts'
-import { readVotes } from '../../../office/voters/votes.ts'
+
+import { readCandidates, readChoice, readGrade, readRanking } from '../../../apps/cli/voting/typed-answers.ts'
+import { readRankings } from '../../../apps/office/counting/read.ts'
+import { readStructured } from '../../../apps/office/reading/structured.ts'
+import { readTime } from '../../../apps/office/reading/times.ts'
+import { readVoterList } from '../../../apps/office/voters/voter-list.ts'
+import { readVotes } from '../../../apps/office/voters/votes.ts'
+import { ok, type Result, refuse } from '../../../core/base/index.ts'
 import { aRankedArchive } from '../../support/counting/ranked-archive.ts'
-import { anOds, anXlsx } from '../../support/workbooks.ts'
+import { anOds, anXlsx } from '../../support/office/workbooks.ts'
 import { ofText } from '../target.ts'
 import type { Said, Target } from '../types.ts'
 
-/** The readers of `office/reading` and what makes voters of their cells. */
+/** The readers of `apps/office/reading` and what makes voters of their cells. */
 export function peoplesLists(): readonly Target[] {
   const said = (read: Result<unknown, { readonly code: string; readonly detail: string }>): Said =>
     read.ok ? { isTaken: true } : { isTaken: false, why: read.error.detail }
@@ -25,10 +26,10 @@ export function peoplesLists(): readonly Target[] {
     {
       name: 'list of voters in a text',
       covers: [
-        'office/reading/read.ts readList',
-        'office/reading/text.ts readTextBytes',
-        'office/reading/delimited.ts readDelimited',
-        'office/voters/voter-list.ts readVoterList',
+        'apps/office/reading/read.ts readList',
+        'apps/office/reading/text.ts readTextBytes',
+        'apps/office/reading/delimited.ts readDelimited',
+        'apps/office/voters/voter-list.ts readVoterList',
       ],
       form: 'text',
       samples: [
@@ -41,10 +42,10 @@ export function peoplesLists(): readonly Target[] {
     {
       name: 'list of voters in a workbook',
       covers: [
-        'office/reading/workbook.ts readWorkbook',
-        'office/reading/xlsx.ts readXlsx',
-        'office/reading/ods.ts readOds',
-        'office/reading/xml.ts readXml',
+        'apps/office/reading/workbook.ts readWorkbook',
+        'apps/office/reading/xlsx.ts readXlsx',
+        'apps/office/reading/ods.ts readOds',
+        'apps/office/reading/xml.ts readXml',
       ],
       form: 'bytes',
       samples: [anXlsx([{ name: 'A', rows }]), anOds(rows)],
@@ -53,12 +54,12 @@ export function peoplesLists(): readonly Target[] {
     {
       name: 'list of ballots',
       covers: [
-        'office/counting/read.ts readRankings',
-        'office/counting/table.ts readTable',
-        'office/counting/blt.ts readBlt',
-        'office/counting/preflib.ts readPrefLib',
-        'office/counting/plain-lists.ts readRows',
-        'office/counting/plain-lists.ts readTallySheet',
+        'apps/office/counting/read.ts readRankings',
+        'apps/office/counting/table.ts readTable',
+        'apps/office/counting/blt.ts readBlt',
+        'apps/office/counting/preflib.ts readPrefLib',
+        'apps/office/counting/plain-lists.ts readRows',
+        'apps/office/counting/plain-lists.ts readTallySheet',
       ],
       form: 'text',
       samples: [
@@ -73,7 +74,7 @@ export function peoplesLists(): readonly Target[] {
     },
     {
       name: 'ranked question of an archive',
-      covers: ['office/counting/archive.ts readArchivedRankings'],
+      covers: ['apps/office/counting/archive.ts readArchivedRankings'],
       form: 'bytes',
       samples: [aRankedArchive({ question: 'Who?', answers: ['Ann', 'Bob'], rows: [[1, 2]] })],
       take: (input) => said(readRankings(input)),
@@ -81,7 +82,7 @@ export function peoplesLists(): readonly Target[] {
     ofText(
       {
         name: 'answer that a voter types',
-        covers: 'cli/voting/typed-answers.ts readChoice',
+        covers: 'apps/cli/voting/typed-answers.ts readChoice',
         form: 'text',
         samples: ['1, 3', 'Ada; Ben', 'blank', '２'],
       },
@@ -97,7 +98,7 @@ export function peoplesLists(): readonly Target[] {
       {
         name: 'ranking, grade or candidates that a voter types',
         covers: ['readCandidates', 'readRanking', 'readGrade'].map(
-          (name) => `cli/voting/typed-answers.ts ${name}`,
+          (name) => `apps/cli/voting/typed-answers.ts ${name}`,
         ),
         form: 'text',
         samples: ['3, 1 = 2', 'Ada > Ben', '2 1', 'Masons, Cy', 'Good', '７'],
@@ -120,7 +121,7 @@ export function peoplesLists(): readonly Target[] {
     ofText(
       {
         name: 'number of votes',
-        covers: 'office/voters/votes.ts readVotes',
+        covers: 'apps/office/voters/votes.ts readVotes',
         form: 'text',
         samples: ['1', '1 204', '2,0', '１２', '2E+00'],
       },
@@ -128,7 +129,7 @@ export function peoplesLists(): readonly Target[] {
     ),
     {
       name: 'fields that a person writes',
-      covers: ['office/reading/structured.ts readStructured'],
+      covers: ['apps/office/reading/structured.ts readStructured'],
       form: 'text',
       samples: ['{“name”: “Pool”}', 'name: Pool\nanswers: [Yes, 2027]\n'].map((text) =>
         new TextEncoder().encode(text),
@@ -138,7 +139,7 @@ export function peoplesLists(): readonly Target[] {
     ofText(
       {
         name: 'time that a person types',
-        covers: 'office/reading/times.ts readTime',
+        covers: 'apps/office/reading/times.ts readTime',
         form: 'text',
         samples: ['2 May 2027, 8 am', '2.5.2027 18:00', '2027年5月2日 8時', '+10m'],
       },

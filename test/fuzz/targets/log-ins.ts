@@ -1,8 +1,9 @@
 /** What a voter's device reads when voters log in: the answers of enrolment desks, and its own file beside the credential. */
-import { ok, type Result, refuse } from '../../../base/index.ts'
-import { parseEnrolmentFile } from '../../../cli/credentials/enrolment-file.ts'
+
+import { parseEnrolmentFile } from '../../../apps/cli/credentials/enrolment-file.ts'
 import { parseNotice, parsePerson, parseReceipt, parseRefusal } from '../../../client/enrolment/answers.ts'
-import { aNotice, aReceipt } from '../../support/answering-desk.ts'
+import { ok, type Result, refuse } from '../../../core/base/index.ts'
+import { aNotice, aReceipt } from '../../support/enrolment/answering-desk.ts'
 import { ofJson, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
 
@@ -52,7 +53,7 @@ export function logIns(): readonly Target[] {
     ofText(
       {
         name: 'what a voter has handed in',
-        covers: 'cli/credentials/enrolment-file.ts parseEnrolmentFile',
+        covers: 'apps/cli/credentials/enrolment-file.ts parseEnrolmentFile',
         samples: [JSON.stringify(file)],
       },
       parseEnrolmentFile,

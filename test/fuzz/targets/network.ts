@@ -1,6 +1,5 @@
 /** Decoders of what travels: messages, frames, addresses; and what a client makes of certified answers. */
 
-import { toHex, unwrap } from '../../../base/index.ts'
 import { signedHead } from '../../../client/light/block.ts'
 import { verifyWay } from '../../../client/light/way.ts'
 import { electionCheck } from '../../../client/reads.ts'
@@ -10,26 +9,27 @@ import { ballotName, parseBallotName } from '../../../client/voting/ballot-name.
 import { certifiedPart } from '../../../client/voting/certified-part.ts'
 import { createChallenge, verifyChallenge } from '../../../client/voting/challenge.ts'
 import { createReceipt, verifyReceipt } from '../../../client/voting/receipt.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   encryptBallot,
   paperCodeText,
   parseCredential,
   parsePaperCode,
   recorded,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import {
   decodeBallotProof,
   encodeBallotProof,
   encodeBlock,
   encodeElectionProof,
   verifyBallot,
-} from '../../../ledger/index.ts'
-import { parseAddress } from '../../../network/addresses.ts'
+} from '../../../core/ledger/index.ts'
 import * as network from '../../../network/index.ts'
+import { parseAddress } from '../../../network/peers/addresses.ts'
 import { NetworkError } from '../../../network/types.ts'
-import { ballotAnswer, certify, electionAnswer, sent } from '../../support/certified-peers.ts'
+import { ballotAnswer, certify, electionAnswer, sent } from '../../support/client/certified-peers.ts'
 import { seeded, someAnswers } from '../../support/election/builders.ts'
-import { beleniosOf } from '../../support/ledger-builders.ts'
+import { beleniosOf } from '../../support/ledger/ledger-builders.ts'
 import { aVoterOf, hexBytes, recordings, vectors } from '../recordings.ts'
 import { declared, ofBytes, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
@@ -286,7 +286,7 @@ export function answers(): readonly Target[] {
     ofBytes(
       {
         name: 'certified answer about a ballot',
-        covers: 'ledger/answers.ts verifyBallot',
+        covers: 'core/ledger/proofs/answers.ts verifyBallot',
         samples: ballot.slice(0, 1),
       },
       (bytes) => {
@@ -313,7 +313,7 @@ export function answers(): readonly Target[] {
     ofText(
       {
         name: 'code for voting on paper',
-        covers: 'election/paper-code.ts parsePaperCode',
+        covers: 'core/election/paper-code.ts parsePaperCode',
         form: 'text',
         samples: [
           paperCodeText({
@@ -328,7 +328,7 @@ export function answers(): readonly Target[] {
     ofText(
       {
         name: 'typed credential',
-        covers: 'election/credentials.ts parseCredential',
+        covers: 'core/election/credentials.ts parseCredential',
         form: 'text',
         samples: ['fCxoE-Hdmx2H-gSsbX-ug1vgc'],
       },
@@ -346,7 +346,7 @@ export function answers(): readonly Target[] {
     ofText(
       {
         name: 'address',
-        covers: 'network/addresses.ts parseAddress',
+        covers: 'network/peers/addresses.ts parseAddress',
         form: 'text',
         samples: [
           '/ip4/127.0.0.1/tcp/7000/p2p/12D3KooWGC8iFsYBT4BT3KJGVyeYEvhBzXHNyoXkBdQYPbMDQCFq',

@@ -1,13 +1,30 @@
 /** Decoders of an operator's and a voter's files: keys, backups, cards, settings, drafts, lists of voters, answers. */
 
-import { concatAll, toHex, utf8 } from '../../../base/index.ts'
-import { readDemoElection } from '../../../cli/demo/questions.ts'
-import { arrayOf, decodeBallotFile, encodeBallotFile, type Purpose } from '../../../cli/load/ballot-file.ts'
-import { readReport } from '../../../cli/operating/report.ts'
-import { reportText } from '../../../cli/operating/report-text.ts'
-import { parseAnswers } from '../../../cli/voting/vote.ts'
-import { createCredential, createEnrolment, enrolmentTexts } from '../../../election/index.ts'
-import { encodeTransaction } from '../../../ledger/index.ts'
+import { readDemoElection } from '../../../apps/cli/demo/questions.ts'
+import {
+  arrayOf,
+  decodeBallotFile,
+  encodeBallotFile,
+  type Purpose,
+} from '../../../apps/cli/load/ballot-file.ts'
+import { readReport } from '../../../apps/cli/operating/report.ts'
+import { reportText } from '../../../apps/cli/operating/report-text.ts'
+import { parseAnswers } from '../../../apps/cli/voting/vote.ts'
+import { readDraft, readTime } from '../../../apps/office/drafts/draft-file.ts'
+import { readTrustees, type TrusteeFields } from '../../../apps/office/drafts/draft-trustees.ts'
+import { withoutExchange } from '../../../apps/office/drafts/exchange-field.ts'
+import { planExchange } from '../../../apps/office/drafts/exchange-plan.ts'
+import { identifiedDrafts, readPollDraft } from '../../../apps/office/drafts/poll-file.ts'
+import { OfficeError } from '../../../apps/office/error.ts'
+import { readLanguage } from '../../../apps/office/letters/language.ts'
+import { readTemplate } from '../../../apps/office/letters/template.ts'
+import { readPaperCount } from '../../../apps/office/records/paper-count.ts'
+import { readCredentials } from '../../../apps/office/voters/credentials-file.ts'
+import { enrolmentLine, readEnrolments } from '../../../apps/office/voters/enrolments-file.ts'
+import { openSeal, sealCell } from '../../../apps/office/voters/seal.ts'
+import { concatAll, toHex, utf8 } from '../../../core/base/index.ts'
+import { createCredential, createEnrolment, enrolmentTexts } from '../../../core/election/index.ts'
+import { encodeTransaction } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { type BackupManifest, decodeManifest, encodeManifest } from '../../../node/backup/manifest.ts'
 import { NodeError } from '../../../node/error.ts'
@@ -16,20 +33,7 @@ import { parseSettings } from '../../../node/home/settings.ts'
 import { openKey } from '../../../node/keys/keys.ts'
 import { decodeKeystore, encodeFile } from '../../../node/keys/keystore.ts'
 import { decodeBackup } from '../../../node/keys/trustee-backup.ts'
-import { readDraft, readTime } from '../../../office/drafts/draft-file.ts'
-import { readTrustees, type TrusteeFields } from '../../../office/drafts/draft-trustees.ts'
-import { withoutExchange } from '../../../office/drafts/exchange-field.ts'
-import { planExchange } from '../../../office/drafts/exchange-plan.ts'
-import { identifiedDrafts, readPollDraft } from '../../../office/drafts/poll-file.ts'
-import { OfficeError } from '../../../office/error.ts'
-import { readLanguage } from '../../../office/letters/language.ts'
-import { readTemplate } from '../../../office/letters/template.ts'
-import { readPaperCount } from '../../../office/records/paper-count.ts'
-import { readCredentials } from '../../../office/voters/credentials-file.ts'
-import { enrolmentLine, readEnrolments } from '../../../office/voters/enrolments-file.ts'
-import { openSeal, sealCell } from '../../../office/voters/seal.ts'
-import { parseHttpListen } from '../../../web/index.ts'
-import { anInstitution, anOffice } from '../../support/founders.ts'
+import { parseHttpListen } from '../../../node/web/index.ts'
 import {
   aBallot,
   aChain,
@@ -41,8 +45,9 @@ import {
   cast,
   keyOf,
   seededRandom,
-} from '../../support/ledger-builders.ts'
-import { aRunningNetwork } from '../../support/node-network.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { anInstitution, anOffice } from '../../support/node/founders.ts'
+import { aRunningNetwork } from '../../support/node/node-network.ts'
 import { vectors } from '../recordings.ts'
 import { declared, declaredLater, ofBytes, ofJson, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
@@ -82,7 +87,7 @@ export async function preparedBallots(): Promise<Target> {
     .map((bytes, i) => (i === 0 ? { bytes } : { bytes, accelerator: bytes.slice(0, 64) }))
   return {
     name: 'prepared ballots',
-    covers: ['cli/load/ballot-file.ts decodeBallotFile'],
+    covers: ['apps/cli/load/ballot-file.ts decodeBallotFile'],
     form: 'bytes',
     samples: [await ballotFile(purpose, ballots), await ballotFile(purpose, [])],
     take: async (input) => {
@@ -164,7 +169,7 @@ export function homeFiles(): readonly Target[] {
     ofText(
       {
         name: 'host of an HTTP request',
-        covers: 'web/listen.ts parseHttpListen',
+        covers: 'node/web/listen.ts parseHttpListen',
         form: 'text',
         samples: ['127.0.0.1:9700', '[::1]:9700', 'localhost:80'],
       },
@@ -192,7 +197,7 @@ export async function reports(): Promise<readonly Target[]> {
   return [
     {
       name: "node's report",
-      covers: ['cli/operating/report.ts readReport'],
+      covers: ['apps/cli/operating/report.ts readReport'],
       form: 'json',
       samples,
       take: (input) => {
@@ -236,13 +241,13 @@ export function commandFiles(): readonly Target[] {
   ]
   return [
     ofJson(
-      { name: 'draft file', covers: 'office/drafts/draft-file.ts readDraft', samples: [draft, full] },
+      { name: 'draft file', covers: 'apps/office/drafts/draft-file.ts readDraft', samples: [draft, full] },
       (json) => readDraft(json, surroundings),
     ),
     ofJson(
       {
         name: 'draft file of a poll',
-        covers: 'office/drafts/poll-file.ts readPollDraft',
+        covers: 'apps/office/drafts/poll-file.ts readPollDraft',
         samples: [
           { ...draft, electorates: ['Athens', 'Piraeus'] },
           { ...draft, electorates: ['Athens', { name: 'Piraeus', trusteeThreshold: 1 }] },
@@ -257,7 +262,7 @@ export function commandFiles(): readonly Target[] {
     ofJson(
       {
         name: 'draft file with an exchange',
-        covers: 'office/drafts/exchange-plan.ts planExchange',
+        covers: 'apps/office/drafts/exchange-plan.ts planExchange',
         samples: [
           { exchange: true },
           { exchange: { opensAt: '+2d', closesAt: '+3d', voters: 240, reserve: { opensAt: '+4d' } } },
@@ -276,7 +281,7 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'count of the paper ballots',
-        covers: 'office/records/paper-count.ts readPaperCount',
+        covers: 'apps/office/records/paper-count.ts readPaperCount',
         form: 'json',
         samples: ['{"ballots":7,"result":[[4,2],[0,0,7]]}'],
       },
@@ -285,7 +290,7 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'time of a draft',
-        covers: 'office/drafts/draft-file.ts readTime',
+        covers: 'apps/office/drafts/draft-file.ts readTime',
         form: 'text',
         samples: ['+10m', draft.closesAt],
       },
@@ -294,7 +299,7 @@ export function commandFiles(): readonly Target[] {
     ofJson(
       {
         name: 'trustees of a draft',
-        covers: 'office/drafts/draft-trustees.ts readTrustees',
+        covers: 'apps/office/drafts/draft-trustees.ts readTrustees',
         samples: fields,
       },
       (json) =>
@@ -304,7 +309,7 @@ export function commandFiles(): readonly Target[] {
     ofJson(
       {
         name: 'election of a demo',
-        covers: 'cli/demo/questions.ts readDemoElection',
+        covers: 'apps/cli/demo/questions.ts readDemoElection',
         samples: [questions, { name: 'Trees', questions, weights: [1, 2] }],
       },
       readDemoElection,
@@ -313,7 +318,7 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'handed-in entries',
-        covers: 'office/voters/enrolments-file.ts readEnrolments',
+        covers: 'apps/office/voters/enrolments-file.ts readEnrolments',
         form: 'text',
         samples: [
           `name,credential,proof\n${enrolmentLine(ENROLMENT)}\n`,
@@ -326,7 +331,7 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'seal of a register',
-        covers: 'office/voters/seal.ts openSeal',
+        covers: 'apps/office/voters/seal.ts openSeal',
         form: 'text',
         samples: [
           sealCell(
@@ -341,8 +346,8 @@ export function commandFiles(): readonly Target[] {
       {
         name: 'list of credentials',
         covers: [
-          'office/voters/credentials-file.ts readCredentials',
-          'office/voters/credentials-file.ts readHolders',
+          'apps/office/voters/credentials-file.ts readCredentials',
+          'apps/office/voters/credentials-file.ts readHolders',
         ],
         form: 'text',
         samples: [
@@ -355,7 +360,7 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'template of a letter',
-        covers: 'office/letters/template.ts readTemplate',
+        covers: 'apps/office/letters/template.ts readTemplate',
         samples: ['# {election}\r\n\n{voter}\n{code} {credential}\n', '{credential} {where}'],
       },
       readTemplate,
@@ -363,13 +368,13 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'language of a letter',
-        covers: 'office/letters/language.ts readLanguage',
+        covers: 'apps/office/letters/language.ts readLanguage',
         samples: ['de', 'fr-CA', 'zh-Hant-TW-u-nu-hanidec'],
       },
       (text) => declared(OfficeError, () => readLanguage(text)),
     ),
     ofText(
-      { name: 'answers', covers: 'cli/voting/vote.ts parseAnswers', samples: ['[[1,0],[0,0,1]]', '[]'] },
+      { name: 'answers', covers: 'apps/cli/voting/vote.ts parseAnswers', samples: ['[[1,0],[0,0,1]]', '[]'] },
       (text) => declared(OfficeError, () => parseAnswers(text)),
     ),
   ]

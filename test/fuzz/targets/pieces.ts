@@ -1,6 +1,5 @@
 /** Decoders that know no election: texts of bytes, points, AES-CCM, signatures, consensus. */
 
-import { concat, fromBase64, fromHex, fromUtf8, toBase64, toHex, unwrap, utf8 } from '../../../base/index.ts'
 import {
   decodeCertificate,
   decodeEvidence,
@@ -13,8 +12,18 @@ import {
   encodeSigned,
   encodeStatement,
 } from '../../../consensus/index.ts'
-import { CCM_NONCE_BYTES, decryptCcm, encryptCcm } from '../../../crypto/ccm/index.ts'
-import { decodeCurvePoint } from '../../../crypto/group.ts'
+import {
+  concat,
+  fromBase64,
+  fromHex,
+  fromUtf8,
+  toBase64,
+  toHex,
+  unwrap,
+  utf8,
+} from '../../../core/base/index.ts'
+import { CCM_NONCE_BYTES, decryptCcm, encryptCcm } from '../../../core/crypto/ccm/index.ts'
+import { decodeCurvePoint } from '../../../core/crypto/group.ts'
 import {
   decodePoint,
   encodePoint,
@@ -25,7 +34,7 @@ import {
   publicKeyOf,
   sign,
   verifySignature,
-} from '../../../crypto/index.ts'
+} from '../../../core/crypto/index.ts'
 import { hexBytes, vectors } from '../recordings.ts'
 import { ofBytes, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
@@ -35,7 +44,7 @@ export function basePieces(): readonly Target[] {
     ofText(
       {
         name: 'hexadecimal',
-        covers: 'base/bytes.ts fromHex',
+        covers: 'core/base/bytes.ts fromHex',
         form: 'text',
         samples: ['', '00ff10', 'ab'.repeat(64)],
       },
@@ -45,7 +54,7 @@ export function basePieces(): readonly Target[] {
     ofText(
       {
         name: 'base64',
-        covers: 'base/bytes.ts fromBase64',
+        covers: 'core/base/bytes.ts fromBase64',
         form: 'text',
         samples: ['', 'AA', 'aGVsbG8', 'A'.repeat(43)],
       },
@@ -55,7 +64,7 @@ export function basePieces(): readonly Target[] {
     ofBytes(
       {
         name: 'UTF-8',
-        covers: 'base/bytes.ts fromUtf8',
+        covers: 'core/base/bytes.ts fromUtf8',
         form: 'bytes',
         samples: [utf8(''), utf8('\ufeffBär \u{1f5f3}\u2028')],
       },
@@ -74,14 +83,19 @@ export function cryptoPieces(): readonly Target[] {
   const publicKey = publicKeyOf(secret)
   return [
     ofBytes(
-      { name: 'point of the group', covers: 'crypto/points.ts decodePoint', form: 'bytes', samples: points },
+      {
+        name: 'point of the group',
+        covers: 'core/crypto/points.ts decodePoint',
+        form: 'bytes',
+        samples: points,
+      },
       decodePoint,
       encodePoint,
     ),
     ofBytes(
       {
         name: 'point of the curve',
-        covers: 'crypto/group.ts decodeCurvePoint',
+        covers: 'core/crypto/group.ts decodeCurvePoint',
         form: 'bytes',
         samples: points,
       },
@@ -91,7 +105,7 @@ export function cryptoPieces(): readonly Target[] {
     ofText(
       {
         name: 'point in hexadecimal',
-        covers: 'crypto/points.ts pointFromHex',
+        covers: 'core/crypto/points.ts pointFromHex',
         form: 'text',
         samples: points.map(toHex),
       },
@@ -101,7 +115,7 @@ export function cryptoPieces(): readonly Target[] {
     ofBytes(
       {
         name: 'AES-CCM',
-        covers: 'crypto/ccm/ccm.ts openBlocks',
+        covers: 'core/crypto/ccm/ccm.ts openBlocks',
         form: 'bytes',
         samples: ['', 'x', 'secret '.repeat(20)].map((text) => encryptCcm(key, nonce, utf8(text))),
       },
@@ -111,7 +125,7 @@ export function cryptoPieces(): readonly Target[] {
     ofBytes(
       {
         name: 'signature under any key',
-        covers: 'crypto/signatures.ts verifySignature',
+        covers: 'core/crypto/signatures.ts verifySignature',
         form: 'bytes',
         samples: [concat(publicKey, sign(message, secret), message)],
       },

@@ -1,16 +1,16 @@
 /** Decoders of elections with lists, rankings and grades, from an archive of the official tool. */
-import { unwrap } from '../../../base/index.ts'
-import { decodePoints, encodePoints } from '../../../crypto/index.ts'
-import { decodeAnyBallot, encodeAnyBallot } from '../../../election/any/ballot-bytes.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { decodePoints, encodePoints } from '../../../core/crypto/index.ts'
+import { decodeAnyBallot, encodeAnyBallot } from '../../../core/election/any/ballot-bytes.ts'
 import {
   anyBallotJson,
   parseAnyBallot,
   parseUnsignedAnyBallot,
   unsignedAnyBallotJson,
-} from '../../../election/any/ballot-json.ts'
-import { parseAnyElection } from '../../../election/any/election.ts'
-import { decodeNumbers } from '../../../election/any/numbers.ts'
-import { anyQuestionsJson, parseAnyQuestions } from '../../../election/any/questions.ts'
+} from '../../../core/election/any/ballot-json.ts'
+import { parseAnyElection } from '../../../core/election/any/election.ts'
+import { decodeNumbers } from '../../../core/election/any/numbers.ts'
+import { anyQuestionsJson, parseAnyQuestions } from '../../../core/election/any/questions.ts'
 import {
   anyDecryptionJson,
   anyResultJson,
@@ -18,14 +18,14 @@ import {
   parseAnyDecryption,
   parseAnyResult,
   parseAnyTally,
-} from '../../../election/any/tally-json.ts'
+} from '../../../core/election/any/tally-json.ts'
 import {
   decodeLongDecryption,
   decodeShuffle,
   encodeLongDecryption,
   encodeShuffle,
-} from '../../../election/mixnet/bytes.ts'
-import { parseShuffle, shuffleJson } from '../../../election/mixnet/shuffle.ts'
+} from '../../../core/election/mixnet/bytes.ts'
+import { parseShuffle, shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
 import { unpack } from '../../support/election/archive-files.ts'
 import { ofBytes, ofJson, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
@@ -42,14 +42,18 @@ export function questionTypes(): readonly Target[] {
   const lengths = decryption.factors.map(({ length }) => length)
   return [
     ofText(
-      { name: 'election of any type', covers: 'election/any/election.ts parseAnyElection', samples: [json] },
+      {
+        name: 'election of any type',
+        covers: 'core/election/any/election.ts parseAnyElection',
+        samples: [json],
+      },
       parseAnyElection,
       (election) => election.json,
     ),
     ofText(
       {
         name: 'ballot of any type',
-        covers: 'election/any/ballot-json.ts parseAnyBallot',
+        covers: 'core/election/any/ballot-json.ts parseAnyBallot',
         samples: beginning('{"election_uuid"'),
       },
       parseAnyBallot,
@@ -58,7 +62,7 @@ export function questionTypes(): readonly Target[] {
     ofText(
       {
         name: 'ballot of any type without a signature in JSON',
-        covers: 'election/any/ballot-json.ts parseUnsignedAnyBallot',
+        covers: 'core/election/any/ballot-json.ts parseUnsignedAnyBallot',
         samples: beginning('{"election_uuid"').map((text) =>
           unsignedAnyBallotJson(unwrap(parseAnyBallot(text))),
         ),
@@ -69,7 +73,7 @@ export function questionTypes(): readonly Target[] {
     ofText(
       {
         name: 'tally of any type',
-        covers: ['election/any/tally-json.ts parseAnyTally', 'election/any/tally.ts decodeRow'],
+        covers: ['core/election/any/tally-json.ts parseAnyTally', 'core/election/any/tally.ts decodeRow'],
         samples: beginning('[[[{"alpha"'),
       },
       (text) => parseAnyTally(questions, text),
@@ -78,7 +82,7 @@ export function questionTypes(): readonly Target[] {
     ofText(
       {
         name: 'decryption of any type',
-        covers: 'election/any/tally-json.ts parseAnyDecryption',
+        covers: 'core/election/any/tally-json.ts parseAnyDecryption',
         samples: beginning('{"decryption_factors"'),
       },
       (text) => parseAnyDecryption(questions, text),
@@ -87,7 +91,7 @@ export function questionTypes(): readonly Target[] {
     ofText(
       {
         name: 'result of any type',
-        covers: 'election/any/tally-json.ts parseAnyResult',
+        covers: 'core/election/any/tally-json.ts parseAnyResult',
         samples: beginning('{"result"'),
       },
       (text) => parseAnyResult(questions, text),
@@ -96,7 +100,7 @@ export function questionTypes(): readonly Target[] {
     ofText(
       {
         name: 'shuffle',
-        covers: 'election/mixnet/shuffle.ts parseShuffle',
+        covers: 'core/election/mixnet/shuffle.ts parseShuffle',
         samples: beginning('{"ciphertexts"'),
       },
       parseShuffle,
@@ -105,7 +109,7 @@ export function questionTypes(): readonly Target[] {
     ofBytes(
       {
         name: 'compact ballot of any type',
-        covers: 'election/any/ballot-bytes.ts decodeAnyBallot',
+        covers: 'core/election/any/ballot-bytes.ts decodeAnyBallot',
         form: 'bytes',
         samples: beginning('{"election_uuid"').map((text) => encodeAnyBallot(unwrap(parseAnyBallot(text)))),
       },
@@ -115,7 +119,7 @@ export function questionTypes(): readonly Target[] {
     ofBytes(
       {
         name: 'compact shuffle',
-        covers: 'election/mixnet/bytes.ts decodeShuffle',
+        covers: 'core/election/mixnet/bytes.ts decodeShuffle',
         form: 'bytes',
         samples: [encodeShuffle(shuffle)],
       },
@@ -125,7 +129,7 @@ export function questionTypes(): readonly Target[] {
     ofBytes(
       {
         name: 'long decryption',
-        covers: 'election/mixnet/bytes.ts decodeLongDecryption',
+        covers: 'core/election/mixnet/bytes.ts decodeLongDecryption',
         form: 'bytes',
         samples: [encodeLongDecryption(decryption)],
       },
@@ -135,7 +139,7 @@ export function questionTypes(): readonly Target[] {
     ofJson(
       {
         name: 'questions of any type',
-        covers: 'election/any/questions.ts parseAnyQuestions',
+        covers: 'core/election/any/questions.ts parseAnyQuestions',
         samples: [JSON.parse(anyQuestionsJson(questions))],
       },
       parseAnyQuestions,
@@ -143,7 +147,7 @@ export function questionTypes(): readonly Target[] {
     ofBytes(
       {
         name: 'many points',
-        covers: 'crypto/points.ts decodePoints',
+        covers: 'core/crypto/points.ts decodePoints',
         form: 'bytes',
         samples: [encodePoints([publicKey, publicKey.double()])],
       },
@@ -153,7 +157,7 @@ export function questionTypes(): readonly Target[] {
     ofBytes(
       {
         name: 'numbers in a point',
-        covers: 'election/any/numbers.ts decodeNumbers',
+        covers: 'core/election/any/numbers.ts decodeNumbers',
         form: 'bytes',
         samples: [encodePoints([publicKey])],
       },

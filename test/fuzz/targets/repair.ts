@@ -1,6 +1,6 @@
 /** What a start and a repair read off a disk whose checksums are right: a journal's records, a whole chain. */
 import { crc32 } from 'node:zlib'
-import { concat, unwrap } from '../../../base/index.ts'
+import { concat, unwrap } from '../../../core/base/index.ts'
 import { decodeCertifiedBlock } from '../../../network/index.ts'
 import { encodeRecord } from '../../../node/agreement/journal-record.ts'
 import { NodeError } from '../../../node/error.ts'
@@ -13,8 +13,8 @@ import {
   encodeHeader,
   FRAME_HEADER_BYTES,
 } from '../../../storage/journal-format.ts'
-import { aGenesis, keyOf } from '../../support/ledger-builders.ts'
-import { aLongChain } from '../../support/made-chain.ts'
+import { aGenesis, keyOf } from '../../support/ledger/ledger-builders.ts'
+import { aLongChain } from '../../support/ledger/made-chain.ts'
 import { packedEntries, unpackedEntries } from '../recordings.ts'
 import { declaredLater, ofBytes } from '../target.ts'
 import type { Target } from '../types.ts'

@@ -1,5 +1,5 @@
 /** What others signed: decoded, and its signatures verified, as nodes and clients do with what peers send. */
-import { ok, refuse } from '../../../base/index.ts'
+
 import {
   authenticate,
   decodeMessage,
@@ -13,16 +13,17 @@ import {
   statementBytes,
   verifySigned,
 } from '../../../consensus/index.ts'
-import { sign } from '../../../crypto/index.ts'
-import { verifyEvidence } from '../../../ledger/evidence.ts'
-import { decodeEquivocation, encodeEquivocation } from '../../../ledger/evidence-ssz.ts'
-import { encodeBlock } from '../../../ledger/index.ts'
+import { ok, refuse } from '../../../core/base/index.ts'
+import { sign } from '../../../core/crypto/index.ts'
+import { verifyEvidence } from '../../../core/ledger/governance/evidence.ts'
+import { decodeEquivocation, encodeEquivocation } from '../../../core/ledger/governance/evidence-ssz.ts'
+import { encodeBlock } from '../../../core/ledger/index.ts'
 import { decodeCertifiedBlock, encodeCertifiedBlock } from '../../../network/index.ts'
 import { proveBlock } from '../../../node/chain/block-import.ts'
-import { certify } from '../../support/certified-peers.ts'
-import { blockIdOf, CONTRADICTIONS, evidenceAgainst } from '../../support/evidence-builders.ts'
-import { fixedValidatorSets } from '../../support/fixed-validator-sets.ts'
-import { privateKeyOf } from '../../support/ledger-builders.ts'
+import { certify } from '../../support/client/certified-peers.ts'
+import { fixedValidatorSets } from '../../support/consensus/fixed-validator-sets.ts'
+import { blockIdOf, CONTRADICTIONS, evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
+import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { recordings } from '../recordings.ts'
 import { ofBytes } from '../target.ts'
 import type { Target } from '../types.ts'
@@ -80,7 +81,7 @@ export function signedThings(): readonly Target[] {
     ofBytes(
       {
         name: 'evidence under the key of the accused',
-        covers: 'ledger/evidence.ts verifyEvidence',
+        covers: 'core/ledger/governance/evidence.ts verifyEvidence',
         form: 'bytes',
         samples: CONTRADICTIONS.map((pair) => encodeEquivocation(evidenceAgainst(networkId, name, pair))),
       },

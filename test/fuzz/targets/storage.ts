@@ -1,8 +1,8 @@
 /** Decoders of what lies on a disk that may be damaged: journal, last-signed record, database. */
 import { crc32 } from 'node:zlib'
-import { concat, fromUtf8, utf8 } from '../../../base/index.ts'
 import type { Input } from '../../../consensus/index.ts'
 import { decodeMessage } from '../../../consensus/index.ts'
+import { concat, fromUtf8, utf8 } from '../../../core/base/index.ts'
 import { decodeRecord, encodeRecord } from '../../../node/agreement/journal-record.ts'
 import { fromUint32, fromUint64, uint32, uint64 } from '../../../storage/buckets.ts'
 import { StorageError } from '../../../storage/errors.ts'
@@ -15,7 +15,7 @@ import {
 } from '../../../storage/index.ts'
 import { decodeJournal, encodeFrame, encodeHeader } from '../../../storage/journal-format.ts'
 import { authentic } from '../../support/consensus/builders.ts'
-import { memoryDatabase } from '../../support/memory-database.ts'
+import { memoryDatabase } from '../../support/storage/memory-database.ts'
 import { hexBytes, packedEntries, unpackedEntries, vectors } from '../recordings.ts'
 import { declaredLater, ofBytes } from '../target.ts'
 import type { Said, Target } from '../types.ts'

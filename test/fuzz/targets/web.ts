@@ -1,14 +1,15 @@
 /** What voters and clerks bring to web pages: links, addresses, forms, and files from web servers. */
-import { fromUtf8, ok, refuse, utf8 } from '../../../base/index.ts'
+
+import { readForm } from '../../../apps/desk/forms.ts'
+import { openKeys } from '../../../apps/pages/vote/enrolment/keys.ts'
+import { readArrival } from '../../../apps/pages/vote/enrolment/log-in.ts'
 import { readDescription, readTranslations } from '../../../client/questions/translations.ts'
+import { parseSite } from '../../../client/site.ts'
 import { parseLetterLink, parsePageAddress } from '../../../client/voting/letter-link.ts'
-import { sha256 } from '../../../crypto/index.ts'
-import { readForm } from '../../../desk/forms.ts'
-import { createCredential, createUuid } from '../../../election/index.ts'
-import { parseSite } from '../../../pages/site.ts'
-import { openKeys } from '../../../pages/vote/enrolment/keys.ts'
-import { readArrival } from '../../../pages/vote/enrolment/log-in.ts'
-import { seededRandom } from '../../support/parties.ts'
+import { fromUtf8, ok, refuse, utf8 } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { createCredential, createUuid } from '../../../core/election/index.ts'
+import { seededRandom } from '../../support/basics/parties.ts'
 import { declaredLater, ofBytes, ofJson, ofText } from '../target.ts'
 import type { Target } from '../types.ts'
 
@@ -43,7 +44,7 @@ export function webInputs(): readonly Target[] {
     ofText(
       {
         name: 'way back from a log-in',
-        covers: 'pages/vote/enrolment/log-in.ts readArrival',
+        covers: 'apps/pages/vote/enrolment/log-in.ts readArrival',
         form: 'text',
         samples: [
           `#log-in=e30.${Buffer.from('{"nonce":"a"}').toString('base64url')}.AAAA`,
@@ -61,7 +62,7 @@ export function webInputs(): readonly Target[] {
     ofJson(
       {
         name: 'settings of a site',
-        covers: 'pages/site.ts parseSite',
+        covers: 'client/site.ts parseSite',
         samples: [{ network: 'ab'.repeat(32), hosts: ['a.example.org'], office: { name: 'Town hall' } }],
       },
       (json) => {
@@ -87,7 +88,7 @@ export function webInputs(): readonly Target[] {
     ),
     {
       name: 'form of a clerk',
-      covers: ['desk/forms.ts readForm'],
+      covers: ['apps/desk/forms.ts readForm'],
       form: 'text',
       samples: [utf8(`--${BOUNDARY}${FORM.join('\r\n')}`)],
       // The desk shows a page with the problem.

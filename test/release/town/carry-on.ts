@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync } from 'node:fs'
 import { until } from '../../e2e/processes.ts'
-import type { Browser } from '../../support/desk.ts'
+import type { Browser } from '../../support/desk/desk.ts'
 import type { SetHour } from '../shifted-clock.ts'
 import { ANSWERS, addressOf, HOME, type Ids, letterOf, REGISTRAR, START_NOTARY, voting } from './plan.ts'
 import { theDesk, theProvider } from './prepare.ts'

@@ -2,14 +2,14 @@
 import { strict as assert } from 'node:assert'
 import { mkdirSync, readFileSync } from 'node:fs'
 import { psephos } from '../../e2e/processes.ts'
-import { aBrowser, type Browser } from '../../support/desk.ts'
-import { aDraftAtTheDesk } from '../../support/desk-drafts.ts'
+import { aBrowser, type Browser } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
 import {
   anIdentityProvider,
   CLIENT_SECRET,
   type IdentityProvider,
   logInByForm,
-} from '../../support/identity-provider.ts'
+} from '../../support/enrolment/identity-provider.ts'
 import { atHour, type SetHour } from '../shifted-clock.ts'
 import {
   ANSWERS,

@@ -5,7 +5,7 @@
  * does what a correct validator does.
  */
 import type { BlockId } from '../../../consensus/index.ts'
-import { decodeBlock } from '../../../ledger/index.ts'
+import { decodeBlock } from '../../../core/ledger/index.ts'
 import type { Adversary, AdversaryKind, CreateAdversary, Dice, Hands, MadeBallot, Sending } from '../types.ts'
 import { Friends } from './friends.ts'
 import { setBounded } from './recollection.ts'

@@ -2,14 +2,14 @@
  * Blocks that look whole and are not good: the header is changed, or the transactions and their root, and everything else stays. Each
  * breaks one rule of the ledger that a validator must check before it prepares.
  */
-import { compareBytes } from '../../../base/index.ts'
+import { compareBytes } from '../../../core/base/index.ts'
 import {
   type Block,
   decodeTransaction,
   MAX_BLOCK_TRANSACTIONS,
   transactionId,
   transactionsRoot,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import type { Dice } from '../types.ts'
 
 /** With a state root that no execution gives. */

@@ -4,7 +4,7 @@
  * neither prepare nor commit a block that holds a ballot. They hope that a ballot which a correct node accepted never becomes final, or that
  * agreement stands still as long as there are ballots.
  */
-import { decodeBlock, decodeTransaction } from '../../../ledger/index.ts'
+import { decodeBlock, decodeTransaction } from '../../../core/ledger/index.ts'
 import type { AdversaryKind, Gossiped, Hands } from '../types.ts'
 import { Recollection } from './recollection.ts'
 import { read, readOwn, send } from './speech.ts'

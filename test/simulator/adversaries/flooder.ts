@@ -6,7 +6,7 @@
  * a round goes by.
  */
 import { MAX_HEIGHT, MAX_ROUND, type Message } from '../../../consensus/index.ts'
-import { decodeBlock, encodeBlock } from '../../../ledger/index.ts'
+import { decodeBlock, encodeBlock } from '../../../core/ledger/index.ts'
 import { encodeTransactionBatch } from '../../../network/index.ts'
 import type { Adversary, AdversaryKind, Dice, Gossiped, Hands, Sending } from '../types.ts'
 import { stuffed } from './blocks.ts'

@@ -9,7 +9,7 @@ import {
   type StatementKind,
   type StatementOf,
 } from '../../../consensus/index.ts'
-import { decodeBlock } from '../../../ledger/index.ts'
+import { decodeBlock } from '../../../core/ledger/index.ts'
 import { encodeCertifiedBlock } from '../../../network/index.ts'
 import type { Dice, Gossiped, Hands } from '../types.ts'
 import type { Recollection } from './recollection.ts'

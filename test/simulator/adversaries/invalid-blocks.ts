@@ -5,7 +5,7 @@
  * for blocks broken once. It hopes that validators vote for what they have not executed, or take a friend's prepare for a reason.
  */
 import { type BlockId, type Message, proposerOf } from '../../../consensus/index.ts'
-import { type Block, decodeBlock, encodeBlock } from '../../../ledger/index.ts'
+import { type Block, decodeBlock, encodeBlock } from '../../../core/ledger/index.ts'
 import type { Adversary, AdversaryKind, Hands, Sending } from '../types.ts'
 import {
   hollow,

@@ -2,7 +2,7 @@
  * How adversaries read and write what travels: the product's own decoders and encoders around gossip payloads, and signatures
  * with the puppet's key. What is not a consensus message, or strange, reads as undefined; nothing here throws on what others say.
  */
-import { toHex } from '../../../base/index.ts'
+
 import {
   type BlockId,
   decodeMessage,
@@ -13,7 +13,8 @@ import {
   type StatementOf,
   statementBytes,
 } from '../../../consensus/index.ts'
-import { blockId, decodeBlock } from '../../../ledger/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { blockId, decodeBlock } from '../../../core/ledger/index.ts'
 import { decodeEnvelope, encodeEnvelope } from '../../../network/index.ts'
 import type { Dice, Gossiped, Hands, Sending } from '../types.ts'
 

@@ -4,7 +4,7 @@ import {
   MAX_BLOCK_BYTES,
   MAX_BLOCK_TRANSACTIONS,
   protocolVersionAt,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import type { Clock } from '../../../node/index.ts'
 import { createDice } from '../dice.ts'
 import { processClock, VirtualClock } from '../world/clock.ts'

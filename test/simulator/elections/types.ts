@@ -1,7 +1,7 @@
 /** The types that the world, the parties, the tricks and the checkers of an election under attack share. */
 import type { ElectionWithCeremony } from '../../../client/index.ts'
-import type { RollEntry } from '../../../election/index.ts'
-import type { Decoded, ElectionDraft, PaperTotals, Transaction } from '../../../ledger/index.ts'
+import type { RollEntry } from '../../../core/election/index.ts'
+import type { Decoded, ElectionDraft, PaperTotals, Transaction } from '../../../core/ledger/index.ts'
 import type { Dice } from '../types.ts'
 import type { Enrolment } from './parties/desks.ts'
 import type { World } from './world/world.ts'

@@ -9,7 +9,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R1: two quorums share more than f validators',
     edits: [
       {
-        file: 'base/quorum.ts',
+        file: 'core/base/quorum.ts',
         find: 'return Math.floor((n + maxFaulty(n)) / 2) + 1',
         replace: 'return Math.floor((n + maxFaulty(n)) / 2)',
       },
@@ -23,7 +23,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R1: f is a third, rounded down',
     edits: [
       {
-        file: 'base/quorum.ts',
+        file: 'core/base/quorum.ts',
         find: 'return Math.floor((n - 1) / 3)',
         replace: 'return Math.min(0, n)',
       },

@@ -4,7 +4,7 @@
  */
 import { cp, mkdir, readFile, realpath, symlink, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { ROOT, SOURCE_FOLDERS } from '../../support/source-files.ts'
+import { ROOT, SOURCE_FOLDERS } from '../../support/source/source-files.ts'
 import type { Edit, PlantedBug } from './types.ts'
 
 const COPIED: readonly string[] = [

@@ -9,7 +9,7 @@ export const LEDGER: readonly PlantedBug[] = [
     rule: 'Execution: the header has the root of the state after the block',
     edits: [
       {
-        file: 'ledger/execute.ts',
+        file: 'core/ledger/blocks/execute.ts',
         find: 'if (!equalBytes(stateRoot(next), header.stateRoot))',
         replace: 'if (!equalBytes(stateRoot(next), stateRoot(next)))',
       },
@@ -23,7 +23,7 @@ export const LEDGER: readonly PlantedBug[] = [
     rule: 'T09: every validator verifies every ballot',
     edits: [
       {
-        file: 'election/verify-ballot.ts',
+        file: 'core/election/verify-ballot.ts',
         find: 'first === undefined ? GOOD : { ok: false, error: first },',
         replace: 'first === undefined || ballots.length > 0 ? GOOD : { ok: false, error: first },',
       },
@@ -37,12 +37,12 @@ export const LEDGER: readonly PlantedBug[] = [
     rule: 'T14: a ballot that was on the board is never accepted again',
     edits: [
       {
-        file: 'ledger/check.ts',
+        file: 'core/ledger/transactions/check.ts',
         find: 'boardPosition(election, id) !== undefined',
         replace: 'boardPosition(election, id) === -1',
       },
       {
-        file: 'ledger/id-trie.ts',
+        file: 'core/ledger/state/id-trie.ts',
         find: "assert(level < NIBBLES, 'two ids differ somewhere')",
         replace: 'if (level >= NIBBLES) return position',
       },
@@ -56,12 +56,12 @@ export const LEDGER: readonly PlantedBug[] = [
     rule: 'A ballot is in time when opensAt <= time < closesAt',
     edits: [
       {
-        file: 'ledger/clock.ts',
+        file: 'core/ledger/blocks/clock.ts',
         find: "if (opened.record.phase === 'open' && time >= draft.closesAt) return closed(opened, moment)",
         replace: "if (opened.record.phase === 'open' && time < 0) return closed(opened, moment)",
       },
       {
-        file: 'ledger/check.ts',
+        file: 'core/ledger/transactions/check.ts',
         find: "return phase === 'open' && time >= draft.closesAt ? phaseAfterOpen(record) : phase",
         replace: "return phase === 'open' && time < 0 ? phaseAfterOpen(record) : phase",
       },
@@ -75,7 +75,7 @@ export const LEDGER: readonly PlantedBug[] = [
     rule: 'T13: one ballot counts per credential',
     edits: [
       {
-        file: 'ledger/apply.ts',
+        file: 'core/ledger/transactions/apply.ts',
         find: ' else tally.withdraw(replaced, weight)',
         replace: '',
       },
@@ -89,7 +89,7 @@ export const LEDGER: readonly PlantedBug[] = [
     rule: 'Voters on paper who were named in time are struck off before the count',
     edits: [
       {
-        file: 'ledger/sorting.ts',
+        file: 'core/ledger/elections/sorting.ts',
         find: '> 0 || awaitsTickets(record) ?',
         replace: '> 0 || (awaitsTickets(record) && record.paper?.struck === -1) ?',
       },

@@ -23,7 +23,7 @@ export const MEMBERSHIP: readonly PlantedBug[] = [
     rule: 'G1: a quorum of the present validators decides, not of those in the genesis file',
     edits: [
       {
-        file: 'ledger/governance.ts',
+        file: 'core/ledger/governance/governance.ts',
         find: 'if (counting.length < quorum(validators.length)) {',
         replace: 'if (counting.length < quorum(state.genesis.validators.length)) {',
       },
@@ -37,7 +37,7 @@ export const MEMBERSHIP: readonly PlantedBug[] = [
     rule: 'Who joins has to accept in time, or the measure lapses',
     edits: [
       {
-        file: 'ledger/acceptance.ts',
+        file: 'core/ledger/governance/acceptance.ts',
         find: 'isAccepted: newcomers(measure).length === 0',
         replace: 'isAccepted: newcomers(measure).length < 2',
       },

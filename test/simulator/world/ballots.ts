@@ -3,7 +3,7 @@
  * verifying one gives, kept as well. Verification is a function of its arguments and a process has one election for each number of
  * validators, so that the answer of another node, or of another run, is the same answer.
  */
-import { assert, toHex } from '../../../base/index.ts'
+import { assert, toHex } from '../../../core/base/index.ts'
 import {
   type AnyBallot,
   type AnyElection,
@@ -14,9 +14,9 @@ import {
   isHomomorphic,
   verifyAnyBallots,
   verifyBallot,
-} from '../../../election/index.ts'
-import { encodeTransaction } from '../../../ledger/index.ts'
-import { aBallot, cast } from '../../support/ledger-builders.ts'
+} from '../../../core/election/index.ts'
+import { encodeTransaction } from '../../../core/ledger/index.ts'
+import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import type { Dice, MadeBallot } from '../types.ts'
 
 type Verdict = BallotOutcome['verdict']

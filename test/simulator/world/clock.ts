@@ -6,7 +6,7 @@
  * for anything outside the process; and nobody pauses. That is exact: no number of turns is guessed. A pause is a turn that
  * somebody gives to the others; pauses end one after the other, in order.
  */
-import { assert } from '../../../base/index.ts'
+import { assert } from '../../../core/base/index.ts'
 import type { Clock, Timer } from '../../../node/index.ts'
 
 /** Tells the clock that a timer set nothing in motion that would have to come to rest: `false`. */

@@ -11,8 +11,8 @@ import {
   noticeBlocks,
   type State,
   type Transaction,
-} from '../../../ledger/index.ts'
-import { aChange, aMotionFor, anApproval } from '../../support/governance-builders.ts'
+} from '../../../core/ledger/index.ts'
+import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import { afterChange, isBearable, type Wish } from '../changes.ts'
 import type { Machine } from './machine.ts'
 

@@ -3,7 +3,7 @@
  * simulated files; the database is the memory adapter, whose batches are whole or absent. Everything can end before and after each
  * effect, fail, or find no room.
  */
-import { assert } from '../../../base/index.ts'
+import { assert } from '../../../core/base/index.ts'
 import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
 import {
   type Database,
@@ -15,7 +15,7 @@ import {
   StorageError,
 } from '../../../storage/index.ts'
 import { unpack } from '../../../storage/packing.ts'
-import { memoryDatabase } from '../../support/memory-database.ts'
+import { memoryDatabase } from '../../support/storage/memory-database.ts'
 import type { Dice } from '../types.ts'
 import { type Moments, SimulatedFiles, systemError } from './files.ts'
 import { Life } from './life.ts'

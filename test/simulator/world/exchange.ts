@@ -3,9 +3,9 @@
  * anyway. So their ballots are the same with an exchange and without.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
-import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../election/any/index.ts'
-import { publicCredential } from '../../../election/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
+import { publicCredential } from '../../../core/election/index.ts'
 import {
   type ElectionDraft,
   electionCeremony,
@@ -17,7 +17,7 @@ import {
   splitMixing,
   splitTicketStrikes,
   type Transaction,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import { trusteePublicKey, trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import { dutyOf } from '../../../node/trustee/duty.ts'
 import { mixingJob } from '../../../node/trustee/publications.ts'
@@ -30,7 +30,7 @@ import {
   secretOf,
   seededRandom,
   signed,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 import { VOTERS } from '../plan.ts'
 import { actorOf, ceremonyActs, type Ground } from './ground.ts'
 

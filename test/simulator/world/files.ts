@@ -3,7 +3,7 @@
  * and the files have what it wrote; a power cut takes what was not synced, or leaves any part of it: some writes and not others, a
  * beginning of one, zeros where the length grew and the bytes did not come (POSIX promises no more).
  */
-import { assert } from '../../../base/index.ts'
+import { assert } from '../../../core/base/index.ts'
 import type { Files, OpenFile } from '../../../storage/index.ts'
 import type { Dice } from '../types.ts'
 

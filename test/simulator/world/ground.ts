@@ -8,17 +8,17 @@ import {
   type Genesis,
   identified,
   type Transaction,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import { type BallotArchive, createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { trusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
 import { type Actor, act } from '../../../node/trustee/acts.ts'
 import { dutyOf } from '../../../node/trustee/duty.ts'
 import { type Database, openChainStore } from '../../../storage/index.ts'
-import { aCertificate } from '../../support/forged-blocks.ts'
-import { createInlineVerifier } from '../../support/inline-verifier.ts'
-import { GENESIS_TIME, seededRandom } from '../../support/ledger-builders.ts'
-import { trusteeSeedAt } from '../../support/node-network.ts'
+import { aCertificate } from '../../support/ledger/forged-blocks.ts'
+import { GENESIS_TIME, seededRandom } from '../../support/ledger/ledger-builders.ts'
+import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
+import { trusteeSeedAt } from '../../support/node/node-network.ts'
 import { processClock, VirtualClock } from './clock.ts'
 
 /** A chain that grows without agreement, under certificates of all validators. */

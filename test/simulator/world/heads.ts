@@ -1,6 +1,6 @@
 /** Where a node stands at the end: its head, and what its state says of the election. */
-import { equalBytes, toHex } from '../../../base/index.ts'
-import { electionRecord, governance, proveCounting } from '../../../ledger/index.ts'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { electionRecord, governance, proveCounting } from '../../../core/ledger/index.ts'
 import type { Happening } from '../types.ts'
 import type { Machine } from './machine.ts'
 

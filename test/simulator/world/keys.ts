@@ -3,9 +3,9 @@
  * bytes that the product's own code makes, ten times faster.
  */
 import { createPrivateKey, createPublicKey, sign } from 'node:crypto'
-import { concat, fromHex } from '../../../base/index.ts'
-import { privateKeyOf } from '../../support/ledger-builders.ts'
-import { rememberSigned } from '../../support/remembered-signatures.ts'
+import { concat, fromHex } from '../../../core/base/index.ts'
+import { rememberSigned } from '../../support/consensus/remembered-signatures.ts'
+import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 
 /** PKCS #8 before the 32 bytes of an Ed25519 private key (RFC 8410). */
 const PKCS8_PREFIX = fromHex('302e020100300506032b657004220420', 16)!

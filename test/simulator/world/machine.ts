@@ -2,8 +2,8 @@
  * One machine: a disk, a clock that is a little wrong, and the processes that run on it one after the other. Each process is a whole
  * node, started by the product's own `startNode`.
  */
-import { assert, fromHex, toHex } from '../../../base/index.ts'
-import { type Release, stateRoot } from '../../../ledger/index.ts'
+import { assert, fromHex, toHex } from '../../../core/base/index.ts'
+import { type Release, stateRoot } from '../../../core/ledger/index.ts'
 import type { Transport } from '../../../network/index.ts'
 import {
   type Clock,
@@ -14,11 +14,11 @@ import {
   sleep,
   startNode,
 } from '../../../node/index.ts'
-import { OLD_RELEASE } from '../../support/governance-builders.ts'
-import { createInlineVerifier } from '../../support/inline-verifier.ts'
-import { privateKeyOf } from '../../support/ledger-builders.ts'
-import type { MemoryHub } from '../../support/memory-hub.ts'
-import { heedless, trusteeSeedAt } from '../../support/node-network.ts'
+import { OLD_RELEASE } from '../../support/ledger/governance-builders.ts'
+import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
+import type { MemoryHub } from '../../support/network/memory-hub.ts'
+import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
+import { heedless, trusteeSeedAt } from '../../support/node/node-network.ts'
 import { createInlineMixer } from '../../support/trustees/inline-mixer.ts'
 import { seatName } from '../plan.ts'
 import type { Dice, Happening, Seat } from '../types.ts'

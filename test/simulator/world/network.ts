@@ -6,7 +6,7 @@
 
 import { decodeMessage, type StatementKind } from '../../../consensus/index.ts'
 import { decodeEnvelope } from '../../../network/index.ts'
-import type { Passing } from '../../support/memory-transport.ts'
+import type { Passing } from '../../support/network/memory-transport.ts'
 import type { NetworkPlan } from '../plan.ts'
 import type { Dice, Reaches } from '../types.ts'
 import type { VirtualClock } from './clock.ts'

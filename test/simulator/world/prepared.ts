@@ -5,9 +5,9 @@
  * One correct trustee more than there may be adversaries is needed to decrypt: two of `f + 2`, so that two of them are correct.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
 import { maxFaulty, quorum } from '../../../consensus/index.ts'
-import type { Election } from '../../../election/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import type { Election } from '../../../core/election/index.ts'
 import {
   choiceElectionOf,
   type ElectionDraft,
@@ -20,12 +20,12 @@ import {
   type Parameters,
   type State,
   type Transaction,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import type { Database, Operation } from '../../../storage/index.ts'
-import { aMotion, anApproval } from '../../support/governance-builders.ts'
-import { aDraft, aGenesis, aPreparation, aRoll, GENESIS_TIME } from '../../support/ledger-builders.ts'
-import { memoryDatabase } from '../../support/memory-database.ts'
-import { trusteeAt } from '../../support/node-network.ts'
+import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
+import { aDraft, aGenesis, aPreparation, aRoll, GENESIS_TIME } from '../../support/ledger/ledger-builders.ts'
+import { trusteeAt } from '../../support/node/node-network.ts'
+import { memoryDatabase } from '../../support/storage/memory-database.ts'
 import { VOTERS } from '../plan.ts'
 import type { Facts } from '../types.ts'
 import { BallotBox } from './ballots.ts'

@@ -4,9 +4,9 @@
  * node in its place would say.
  */
 
-import { assert, equalBytes, toHex } from '../../../base/index.ts'
 import { decodeMessage } from '../../../consensus/index.ts'
-import type { Ballot } from '../../../election/index.ts'
+import { assert, equalBytes, toHex } from '../../../core/base/index.ts'
+import type { Ballot } from '../../../core/election/index.ts'
 import {
   buildBlock,
   decodeBlock,
@@ -16,10 +16,10 @@ import {
   type Transaction,
   validatorKeysOf,
   validatorsAt,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import { decodeEnvelope, type Topic } from '../../../network/index.ts'
 import type { Clock, RunningNode } from '../../../node/index.ts'
-import { validatorKey } from '../../support/node-network.ts'
+import { validatorKey } from '../../support/node/node-network.ts'
 import { ACTIVE_VOTERS, seatName, VOTERS } from '../plan.ts'
 import type { Adversary, CreateAdversary, Dice, Hands, Seat, Sending } from '../types.ts'
 import type { BallotBox } from './ballots.ts'

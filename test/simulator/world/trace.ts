@@ -3,7 +3,7 @@
  * went the same way. On request it is written down as lines to read.
  */
 import { createHash } from 'node:crypto'
-import { toHex } from '../../../base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import type { Happening } from '../types.ts'
 
 /** Where lines go, if anybody reads them. */

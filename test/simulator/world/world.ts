@@ -3,9 +3,9 @@
  * and tells what happens; it judges nothing.
  */
 
-import { encodeTransaction, RELEASE } from '../../../ledger/index.ts'
-import { NEXT_RELEASE } from '../../support/governance-builders.ts'
-import { createMemoryHub, type MemoryHub } from '../../support/memory-hub.ts'
+import { encodeTransaction, RELEASE } from '../../../core/ledger/index.ts'
+import { NEXT_RELEASE } from '../../support/ledger/governance-builders.ts'
+import { createMemoryHub, type MemoryHub } from '../../support/network/memory-hub.ts'
 import { createDice } from '../dice.ts'
 import { type Event, type Plan, seatName } from '../plan.ts'
 import type { AdversaryKind, CreateAdversary, Dice } from '../types.ts'

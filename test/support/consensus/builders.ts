@@ -18,7 +18,7 @@ import {
   type Timing,
   type ValidatorSet,
 } from '../../../consensus/index.ts'
-import { publicKeyOf } from '../../../crypto/index.ts'
+import { publicKeyOf } from '../../../core/crypto/index.ts'
 
 export const TIMING: Timing = { roundTimeoutMs: 1000, roundTimeoutStepMs: 500, roundTimeoutCapMs: 3000 }
 export const NETWORK: Uint8Array = new Uint8Array(32).fill(7)

@@ -1,5 +1,5 @@
 /** Random ballots with all that voters write: whole and broken rankings, equal places, gaps, blanks and nonsense. Few ballots and few answers make many ties. */
-import type { Ballot } from '../../../election/counting/index.ts'
+import type { Ballot } from '../../../core/election/counting/index.ts'
 import { seeded } from '../election/builders.ts'
 
 /** Returns a function that draws whole numbers from 0 up to below its argument. */

@@ -1,5 +1,5 @@
 /** Says whether a count by `belenios-tool method stv` is right apart from the rounding errors of its floating-point numbers. */
-import { type Ballot, strictRanking } from '../../../election/counting/index.ts'
+import { type Ballot, strictRanking } from '../../../core/election/counting/index.ts'
 
 /** An event as the tool writes it: `["Win",[1]]` or `["Lose",2]`. */
 export type ToolEvent = readonly [string, unknown]

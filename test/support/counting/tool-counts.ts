@@ -6,8 +6,8 @@ import {
   countSchulze,
   countStv,
   type RoundsOutcome,
-} from '../../../election/counting/index.ts'
-import { beleniosTool } from '../belenios-tool.ts'
+} from '../../../core/election/counting/index.ts'
+import { beleniosTool } from '../programs/belenios-tool.ts'
 import { drawing, randomGrades, randomRankings } from './random-ballots.ts'
 import { isRightButRounded, type ToolEvent } from './rounded-stv.ts'
 

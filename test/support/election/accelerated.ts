@@ -1,9 +1,14 @@
 /** Builds ballots with accelerators, and damages accelerators. */
 import { randomBytes } from 'node:crypto'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { unwrap } from '../../../base/index.ts'
-import { COORDINATES_BYTES, decodeCoordinates, encodeCoordinates, type Point } from '../../../crypto/index.ts'
-import { withPlainBatch } from '../../../crypto/plain-batch.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import {
+  COORDINATES_BYTES,
+  decodeCoordinates,
+  encodeCoordinates,
+  type Point,
+} from '../../../core/crypto/index.ts'
+import { withPlainBatch } from '../../../core/crypto/plain-batch.ts'
 import {
   type AcceleratedBallot,
   type Ballot,
@@ -13,7 +18,7 @@ import {
   encodeBallot,
   type SentBallot,
   verifySentBallots,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import { aVoter, seeded, someAnswers, type Voter } from './builders.ts'
 
 /** The plain arithmetic, and the system's randomness. */

@@ -1,13 +1,18 @@
 /** Runs a whole election with questions of any type, from the keys to the result, with the product's code. Everything is derived from a seed. */
-import { unwrap } from '../../../base/index.ts'
-import { randomScalar } from '../../../crypto/index.ts'
-import { anyBallotJson } from '../../../election/any/ballot-json.ts'
-import { createAnyBallot, type PlainAnswer, signAnyBallot } from '../../../election/any/create-ballot.ts'
-import { createAnyElection } from '../../../election/any/election.ts'
-import { computeAnyResult } from '../../../election/any/result.ts'
-import { encodeRow, numbersRows, withNumbers } from '../../../election/any/tally.ts'
-import { anyDecryptionJson, anyResultJson, anyTallyJson } from '../../../election/any/tally-json.ts'
-import { type AnyBallot, type AnyElection, type AnyQuestion, isNumbers } from '../../../election/any/types.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { randomScalar } from '../../../core/crypto/index.ts'
+import { anyBallotJson } from '../../../core/election/any/ballot-json.ts'
+import { createAnyBallot, type PlainAnswer, signAnyBallot } from '../../../core/election/any/create-ballot.ts'
+import { createAnyElection } from '../../../core/election/any/election.ts'
+import { computeAnyResult } from '../../../core/election/any/result.ts'
+import { encodeRow, numbersRows, withNumbers } from '../../../core/election/any/tally.ts'
+import { anyDecryptionJson, anyResultJson, anyTallyJson } from '../../../core/election/any/tally-json.ts'
+import {
+  type AnyBallot,
+  type AnyElection,
+  type AnyQuestion,
+  isNumbers,
+} from '../../../core/election/any/types.ts'
 import {
   addBallots,
   createPartialDecryption,
@@ -24,9 +29,9 @@ import {
   type TrusteeKind,
   trusteesJson,
   writeArchive,
-} from '../../../election/index.ts'
-import { createShuffle } from '../../../election/mixnet/create-shuffle.ts'
-import { shuffleJson } from '../../../election/mixnet/shuffle.ts'
+} from '../../../core/election/index.ts'
+import { createShuffle } from '../../../core/election/mixnet/create-shuffle.ts'
+import { shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
 import { aVoter, seeded } from './builders.ts'
 import { aBoard, type GrowingBoard } from './whole-election.ts'
 

@@ -1,6 +1,6 @@
 /** Builds elections, voters and ballots, and damages them. Everything is derived from seeds. */
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { concat, toBase64, unwrap } from '../../../base/index.ts'
+import { concat, toBase64, unwrap } from '../../../core/base/index.ts'
 import {
   encodePoint,
   GENERATOR,
@@ -12,7 +12,7 @@ import {
   type Random,
   randomScalar,
   sha256,
-} from '../../../crypto/index.ts'
+} from '../../../core/crypto/index.ts'
 import {
   type Ballot,
   ballotJson,
@@ -25,7 +25,7 @@ import {
   type EncryptedAnswer,
   publicCredential,
   type Question,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 
 /** Returns random bytes that are derived from a seed. */
 export function seeded(seed: string): Random {

@@ -2,9 +2,9 @@
  * Simulates Pedersen ceremonies (specification 4.6). One party plays all members, knows all their secrets, and uses the members' functions. {@link
  * aCeremony} returns the outcome of one, with optional deviations.
  */
-import { unwrap } from '../../../base/index.ts'
-import { modOrder, type Random, randomScalar } from '../../../crypto/index.ts'
-import { certificatesText } from '../../../election/ceremony/messages.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { modOrder, type Random, randomScalar } from '../../../core/crypto/index.ts'
+import { certificatesText } from '../../../core/election/ceremony/messages.ts'
 import {
   type CeremonyContext,
   type CeremonyKeys,
@@ -23,8 +23,8 @@ import {
   type TrusteeCertificate,
   thresholdParameters,
   trusteeSeedOf,
-} from '../../../election/index.ts'
-import { signMessage } from '../../../election/schnorr.ts'
+} from '../../../core/election/index.ts'
+import { signMessage } from '../../../core/election/schnorr.ts'
 
 /** Everything that the members create before they send shares. Lists are in the order of the members. */
 export interface Members {

@@ -3,7 +3,7 @@
  * of the product's own `send`.
  */
 import { createCipheriv, createHash } from 'node:crypto'
-import { concat, utf8 } from '../../../base/index.ts'
+import { concat, utf8 } from '../../../core/base/index.ts'
 import {
   GENERATOR,
   multiplySecret,
@@ -11,9 +11,9 @@ import {
   pointToHex,
   type Random,
   randomScalar,
-} from '../../../crypto/index.ts'
-import type { EncryptedShare } from '../../../election/index.ts'
-import { signMessage } from '../../../election/schnorr.ts'
+} from '../../../core/crypto/index.ts'
+import type { EncryptedShare } from '../../../core/election/index.ts'
+import { signMessage } from '../../../core/election/schnorr.ts'
 
 /** Encrypts any content to an encryption key, in the same way as a message. */
 export function sealedTo(recipient: Point, content: Uint8Array | string, random: Random): EncryptedShare {

@@ -3,7 +3,7 @@
  * of a proof's statement is true, the proof is honest. Otherwise every branch is simulated, which is the best that anybody can do without breaking
  * the hash.
  */
-import { toHex } from '../../../base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import {
   encodePoint,
   GENERATOR,
@@ -13,7 +13,7 @@ import {
   pointsToHex,
   type Random,
   randomScalar,
-} from '../../../crypto/index.ts'
+} from '../../../core/crypto/index.ts'
 import {
   answerText,
   BLANK_BRANCHES,
@@ -25,8 +25,8 @@ import {
   individualBranches,
   intervalText,
   overallBranches,
-} from '../../../election/answer-proofs.ts'
-import type { Ballot, Election, EncryptedAnswer, Proof, Question } from '../../../election/index.ts'
+} from '../../../core/election/answer-proofs.ts'
+import type { Ballot, Election, EncryptedAnswer, Proof, Question } from '../../../core/election/index.ts'
 import { signedBy, type Voter } from './builders.ts'
 import { proveDisjunction } from './prove-disjunction.ts'
 

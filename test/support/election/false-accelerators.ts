@@ -2,7 +2,7 @@
  * An adversary that uses accelerators to get an invalid ballot counted, or to waste the time of others. It chooses the commitments first and fits the
  * challenges to their hash, so that only the equations fail. It can fit a signature in the same way, without a credential.
  */
-import { toHex, unwrap } from '../../../base/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   decodePoint,
   eighthOf,
@@ -17,14 +17,14 @@ import {
   pointsToHex,
   type Random,
   randomScalar,
-} from '../../../crypto/index.ts'
+} from '../../../core/crypto/index.ts'
 import {
   answerStatements,
   ballotText,
   firstCounted,
   statementTexts,
-} from '../../../election/answer-proofs.ts'
-import { signatureText } from '../../../election/ballot-json.ts'
+} from '../../../core/election/answer-proofs.ts'
+import { signatureText } from '../../../core/election/ballot-json.ts'
 import type {
   AcceleratedBallot,
   Ballot,
@@ -32,7 +32,7 @@ import type {
   EncryptedAnswer,
   Proof,
   Question,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import { withPoint } from './accelerated.ts'
 import { signedBy, type Voter } from './builders.ts'
 

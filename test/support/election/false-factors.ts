@@ -1,5 +1,5 @@
 /** A trustee that sends false factors with proofs that Belenios accepts, and a ranked election that it decrypts. */
-import { unwrap } from '../../../base/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
 import {
   encodePoint,
   GENERATOR,
@@ -11,7 +11,7 @@ import {
   pointToHex,
   type Random,
   randomScalar,
-} from '../../../crypto/index.ts'
+} from '../../../core/crypto/index.ts'
 import {
   anyDecryptionJson,
   anyResultJson,
@@ -20,7 +20,7 @@ import {
   encodeRow,
   shuffleJson,
   withNumbers,
-} from '../../../election/any/index.ts'
+} from '../../../core/election/any/index.ts'
 import {
   type AnyElection,
   createPartialDecryption,
@@ -31,8 +31,8 @@ import {
   payloadHash,
   proveFactors,
   writeArchive,
-} from '../../../election/index.ts'
-import { invert } from '../../../election/result.ts'
+} from '../../../core/election/index.ts'
+import { invert } from '../../../core/election/result.ts'
 import { aTalliedBoardOfAnyType } from './any-election.ts'
 import { seeded } from './builders.ts'
 

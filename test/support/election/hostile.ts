@@ -1,9 +1,15 @@
 /** Elections and ballots as a hostile administrator and hostile voters would choose them. */
 import fc from 'fast-check'
-import { toBase64, toHex, utf8 } from '../../../base/index.ts'
-import { GENERATOR, multiply, ORDER, sha256 } from '../../../crypto/index.ts'
-import { ballotPlan } from '../../../election/batch-plan.ts'
-import { type Ballot, createElection, type Election, isUuid, type Question } from '../../../election/index.ts'
+import { toBase64, toHex, utf8 } from '../../../core/base/index.ts'
+import { GENERATOR, multiply, ORDER, sha256 } from '../../../core/crypto/index.ts'
+import { ballotPlan } from '../../../core/election/batch-plan.ts'
+import {
+  type Ballot,
+  createElection,
+  type Election,
+  isUuid,
+  type Question,
+} from '../../../core/election/index.ts'
 import { aBallot, aVoter, signedBy, TORSION_POINTS, withAnswer, withTorsion } from './builders.ts'
 import { anAnswer, DAMAGE } from './random-ballots.ts'
 import { aSpoiler } from './spoiler.ts'

@@ -1,6 +1,6 @@
 /** Makes the archives of large elections quickly, for measurements. The ballots share their randomness (`quick-ballots.ts`). */
-import { unwrap } from '../../../base/index.ts'
-import { randomScalar } from '../../../crypto/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { randomScalar } from '../../../core/crypto/index.ts'
 import {
   addBallots,
   ballotJson,
@@ -22,9 +22,9 @@ import {
   tallyJson,
   trusteesJson,
   writeArchive,
-} from '../../../election/index.ts'
-import { quickBallots } from '../quick-ballots.ts'
+} from '../../../core/election/index.ts'
 import { aQuestion, seeded } from './builders.ts'
+import { quickBallots } from './quick-ballots.ts'
 import { aBoard, appendDecryption } from './whole-election.ts'
 
 /** Six ciphertexts. */

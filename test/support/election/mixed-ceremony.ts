@@ -3,8 +3,8 @@
  * are those of the tool (`setup generate-trustee-key-threshold`), which needs a threshold below the number of members.
  */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
-import { modOrder, type Random, randomScalar, sha256 } from '../../../crypto/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { modOrder, type Random, randomScalar, sha256 } from '../../../core/crypto/index.ts'
 import {
   type CeremonyKeys,
   ceremonyKeys,
@@ -29,8 +29,8 @@ import {
   verifyMemberKey,
   verifyPublicPolynomial,
   verifyTrustees,
-} from '../../../election/index.ts'
-import type { ToolDirectory } from '../belenios-tool.ts'
+} from '../../../core/election/index.ts'
+import type { ToolDirectory } from '../programs/belenios-tool.ts'
 import { type CeremonySize, ceremonyStep } from './tool-election.ts'
 import {
   certificateJson,

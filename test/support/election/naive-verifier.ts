@@ -9,8 +9,8 @@ import {
   multiply,
   type Point,
   pointsToHex,
-} from '../../../crypto/index.ts'
-import type { Proof } from '../../../election/index.ts'
+} from '../../../core/crypto/index.ts'
+import type { Proof } from '../../../core/election/index.ts'
 
 /** "This ciphertext encrypts the value." */
 export interface NaiveStatement {

@@ -1,7 +1,13 @@
 /** Proves disjunctions one by one, for voters who cheat. The product computes all proofs of a ballot at once. */
-import { multiplySecrets, octupled, type Point, pointsToHex, type Random } from '../../../crypto/index.ts'
-import { draftDisjunction, type Witness } from '../../../election/disjunction.ts'
-import type { Proof } from '../../../election/index.ts'
+import {
+  multiplySecrets,
+  octupled,
+  type Point,
+  pointsToHex,
+  type Random,
+} from '../../../core/crypto/index.ts'
+import { draftDisjunction, type Witness } from '../../../core/election/disjunction.ts'
+import type { Proof } from '../../../core/election/index.ts'
 
 export interface Disjunction {
   readonly proofs: readonly Proof[]

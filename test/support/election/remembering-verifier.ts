@@ -2,8 +2,8 @@
  * Verifies each ballot of an election only once and remembers the verdict, because tests audit the same ballots often. The verdict depends only on
  * the election and the ballot.
  */
-import { toHex } from '../../../base/index.ts'
-import { ballotId, verifyBallot, type verifyBallots } from '../../../election/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { ballotId, verifyBallot, type verifyBallots } from '../../../core/election/index.ts'
 
 export function rememberingVerifier(): typeof verifyBallots {
   const known = new Map<string, ReturnType<typeof verifyBallot>>()

@@ -3,8 +3,8 @@
  * all become (0, 0), so an attacker would know the commitments of their proofs in advance.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { toBigEndian } from '../../../base/index.ts'
-import { GENERATOR, type Point } from '../../../crypto/index.ts'
+import { toBigEndian } from '../../../core/base/index.ts'
+import { GENERATOR, type Point } from '../../../core/crypto/index.ts'
 
 const F = ed25519.Point.Fp
 const D = ed25519.Point.CURVE().d

@@ -1,6 +1,6 @@
 /** Runs whole elections with the official tool, like its own demonstration scripts, and keeps the archive after each step. */
 import { createHash } from 'node:crypto'
-import type { ToolDirectory } from '../belenios-tool.ts'
+import type { ToolDirectory } from '../programs/belenios-tool.ts'
 import { pack, unpack } from './archive-files.ts'
 
 export interface CeremonySize {

@@ -1,8 +1,8 @@
 /** Converts the messages of a ceremony between the official tool's files (specification 4.6.3 to 4.6.6) and psephos. */
-import { fromHex, toHex, unwrap } from '../../../base/index.ts'
-import { type Point, pointFromHex, pointToHex, type Random } from '../../../crypto/index.ts'
-import { certificateText, coefficientsText } from '../../../election/ceremony/messages.ts'
-import { sendMessage } from '../../../election/ceremony/share.ts'
+import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
+import { type Point, pointFromHex, pointToHex, type Random } from '../../../core/crypto/index.ts'
+import { certificateText, coefficientsText } from '../../../core/election/ceremony/messages.ts'
+import { sendMessage } from '../../../core/election/ceremony/share.ts'
 import {
   type CeremonyContext,
   type CeremonyKeys,
@@ -13,7 +13,7 @@ import {
   type PublicPolynomial,
   type TrusteeCertificate,
   type TrusteePublicKey,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 
 interface ProofJson {
   readonly challenge: string

@@ -1,6 +1,6 @@
 /** Runs a whole election with the product's code, from the keys to the result or to an earlier stage. Everything is derived from seeds. */
-import { unwrap } from '../../../base/index.ts'
-import { randomScalar } from '../../../crypto/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { randomScalar } from '../../../core/crypto/index.ts'
 import {
   type ArchiveEntry,
   addToTally,
@@ -33,7 +33,7 @@ import {
   tallyJson,
   trusteesJson,
   writeArchive,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import { aBallot, aVoter, SIX_CIPHERTEXTS, seeded, someAnswers, type Voter } from './builders.ts'
 
 /** The stages of the election, up to the result. */

@@ -1,6 +1,6 @@
 /** Denies the existence of everything, with valid proofs that something else does not exist. */
-import { proveBallot, proveNoElection } from '../../../ledger/index.ts'
-import { aRoll } from '../ledger-builders.ts'
+import { proveBallot, proveNoElection } from '../../../core/ledger/index.ts'
+import { aRoll } from '../ledger/ledger-builders.ts'
 import { type Liar, type Scene, uuid } from './scene.ts'
 
 export function denier({ view, chain }: Scene): Liar {

@@ -1,6 +1,6 @@
 /** Answers every question with an endless sequence of real elections. */
-import { encodeElectionProof, proveElection } from '../../../ledger/index.ts'
-import { sent } from '../certified-peers.ts'
+import { encodeElectionProof, proveElection } from '../../../core/ledger/index.ts'
+import { sent } from '../client/certified-peers.ts'
 import { ASKED } from './mute.ts'
 import { type Liar, type Scene, uuid } from './scene.ts'
 

@@ -1,7 +1,7 @@
 /** Changes one bit of each hash that leads to the state root, in every answer. */
 
-import type { OutlineProof } from '../../../ledger/index.ts'
-import { flipped } from '../certified-peers.ts'
+import type { OutlineProof } from '../../../core/ledger/index.ts'
+import { flipped } from '../client/certified-peers.ts'
 import type { Liar, Scene } from './scene.ts'
 
 type Branch = readonly Uint8Array[]

@@ -1,5 +1,5 @@
 /** Shows another history, certified by a head that one validator fewer than a quorum signed. */
-import { certify, viewOf } from '../certified-peers.ts'
+import { certify, viewOf } from '../client/certified-peers.ts'
 import { aHistory, type Liar } from './scene.ts'
 
 export function minority(): Liar {

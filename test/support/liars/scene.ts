@@ -4,10 +4,18 @@
  */
 import { strict as assert } from 'node:assert'
 import type { BoardMark, Client, ClientError } from '../../../client/index.ts'
-import { ballotId, tracker } from '../../../election/index.ts'
+import { ballotId, tracker } from '../../../core/election/index.ts'
 import type { Transport } from '../../../network/index.ts'
-import { aHub, aPeer, aSleepClock, type Lies, type TestPeer, type View, viewOf } from '../certified-peers.ts'
-import { createClient } from '../client.ts'
+import {
+  aHub,
+  aPeer,
+  aSleepClock,
+  type Lies,
+  type TestPeer,
+  type View,
+  viewOf,
+} from '../client/certified-peers.ts'
+import { createClient } from '../client/client.ts'
 import {
   aBallot,
   aChain,
@@ -24,7 +32,7 @@ import {
   recordOf,
   seededRandom,
   type TestChain,
-} from '../ledger-builders.ts'
+} from '../ledger/ledger-builders.ts'
 
 export const uuid: string = aDraft().uuid
 const VOTERS = 3

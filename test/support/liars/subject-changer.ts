@@ -1,7 +1,7 @@
 /** Answers each question about a ballot or a voter with true facts about another one. */
-import { ballotId } from '../../../election/index.ts'
-import { ballotAnswer } from '../certified-peers.ts'
-import { aRoll } from '../ledger-builders.ts'
+import { ballotId } from '../../../core/election/index.ts'
+import { ballotAnswer } from '../client/certified-peers.ts'
+import { aRoll } from '../ledger/ledger-builders.ts'
 import { type Liar, type Scene, uuid } from './scene.ts'
 
 export function subjectChanger({ view, chain }: Scene): Liar {

@@ -2,11 +2,12 @@
  * Chains of signed headers without blocks, for light clients, which need no more. The validators can change at any height. Certificates are created
  * when a test asks for them. Validators are named, and their keys are derived from the names.
  */
-import { toHex } from '../../../base/index.ts'
+
 import type { LightBlock } from '../../../client/light/block.ts'
 import type { Trust } from '../../../client/types.ts'
 import { quorum, statementBytes } from '../../../consensus/index.ts'
-import { createSigner, type Signer, sha256 } from '../../../crypto/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { createSigner, type Signer, sha256 } from '../../../core/crypto/index.ts'
 import {
   type BlockHeader,
   blockId,
@@ -16,9 +17,9 @@ import {
   newestOf,
   RELEASE,
   validatorsRoot,
-} from '../../../ledger/index.ts'
-import { aGenesis } from '../ledger-builders.ts'
-import { keyOf, privateKeyOf } from '../parties.ts'
+} from '../../../core/ledger/index.ts'
+import { keyOf, privateKeyOf } from '../basics/parties.ts'
+import { aGenesis } from '../ledger/ledger-builders.ts'
 
 /** A chain of headers. */
 export interface LightChain {

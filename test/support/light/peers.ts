@@ -2,9 +2,10 @@
  * Peers of a light client, and a transport that reaches them. The transport has no limits, so only the client can stop an endless answer. A peer is a
  * function from a request to chunks, and its address is its name.
  */
-import { unwrap } from '../../../base/index.ts'
+
 import type { LightBlock } from '../../../client/light/block.ts'
 import { sentLightBlock } from '../../../client/light/block.ts'
+import { unwrap } from '../../../core/base/index.ts'
 import {
   decodeLightRequest,
   encodeLightBlock,
@@ -14,7 +15,7 @@ import {
   type PeerName,
   type Transport,
 } from '../../../network/index.ts'
-import { createMemoryHub } from '../memory-hub.ts'
+import { createMemoryHub } from '../network/memory-hub.ts'
 import type { LightChain } from './chain.ts'
 
 /** Answers a request of a light client. */

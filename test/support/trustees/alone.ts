@@ -1,9 +1,11 @@
 /** Trustees that run alone (`psephos trustee run`), and peers that show them a chain that the test has made. */
 
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
+import { createClientBoard } from '../../../apps/office/trustee/client-board.ts'
 import { createRecount, type ElectionWithCeremony } from '../../../client/index.ts'
-import { computeResult, decodePartialDecryption, decodeTally } from '../../../election/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { computeResult, decodePartialDecryption, decodeTally } from '../../../core/election/index.ts'
+import { trusteesOf } from '../../../core/ledger/elections/trustees.ts'
 import {
   decodeTransaction,
   type Genesis,
@@ -11,8 +13,7 @@ import {
   type Transaction,
   type TransactionOf,
   trusteePlace,
-} from '../../../ledger/index.ts'
-import { trusteesOf } from '../../../ledger/trustees.ts'
+} from '../../../core/ledger/index.ts'
 import {
   decodeIds,
   decodeLightRequest,
@@ -26,13 +27,12 @@ import { createArchiveAnswers } from '../../../node/peers/archive-answer.ts'
 import { lightAnswer } from '../../../node/peers/light-answer.ts'
 import { shuffleCheck } from '../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
-import { createClientBoard } from '../../../office/trustee/client-board.ts'
-import { createClient } from '../client.ts'
-import { createInlineVerifier } from '../inline-verifier.ts'
-import { seededRandom } from '../ledger-builders.ts'
-import type { ManualClock } from '../manual-clock.ts'
-import { createMemoryHub, type MemoryHub } from '../memory-hub.ts'
-import type { NodeChain } from '../node-chain.ts'
+import type { ManualClock } from '../basics/manual-clock.ts'
+import { createClient } from '../client/client.ts'
+import { seededRandom } from '../ledger/ledger-builders.ts'
+import { createMemoryHub, type MemoryHub } from '../network/memory-hub.ts'
+import { createInlineVerifier } from '../node/inline-verifier.ts'
+import type { NodeChain } from '../node/node-chain.ts'
 import { createInlineMixer } from './inline-mixer.ts'
 import { seedOf } from './material.ts'
 import { standingOn } from './on-chain.ts'

@@ -11,7 +11,7 @@ import {
   encodeTrusteeCertificate,
   encodeTrusteeKey,
   polynomialAt,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import {
   certificateOf,
   commitmentTo,
@@ -20,7 +20,7 @@ import {
   signTransaction,
   type Transaction,
   type Unsigned,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import {
   ceremonyPolynomial,
   ceremonySeed,
@@ -28,8 +28,8 @@ import {
   trusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
 import { dutyOf } from '../../../node/trustee/duty.ts'
-import type { NodeChain } from '../node-chain.ts'
-import { seededRandom } from '../parties.ts'
+import { seededRandom } from '../basics/parties.ts'
+import type { NodeChain } from '../node/node-chain.ts'
 import { seedOf, trusteeNamed } from './material.ts'
 import { standingOn } from './on-chain.ts'
 

@@ -1,7 +1,7 @@
 /** A trustee's shuffles and decryptions without threads, with randomness from a seed. */
-import { mix } from '../../../ledger/index.ts'
+import { mix } from '../../../core/ledger/index.ts'
 import type { Mixer } from '../../../node/trustee/mixer.ts'
-import { seededRandom } from '../ledger-builders.ts'
+import { seededRandom } from '../ledger/ledger-builders.ts'
 
 export function createInlineMixer(seed: string): Mixer {
   const random = seededRandom(`mixer of ${seed}`)

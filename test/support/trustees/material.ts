@@ -2,15 +2,15 @@
  * Named trustees for tests, and the key material that their ceremony must produce. It is computed only from their seeds, and compared with what is on
  * the chain (T23).
  */
-import { concat, toHex, unwrap } from '../../../base/index.ts'
-import { encodePoint, GENERATOR, multiplySecret, sha256 } from '../../../crypto/index.ts'
+import { concat, toHex, unwrap } from '../../../core/base/index.ts'
+import { encodePoint, GENERATOR, multiplySecret, sha256 } from '../../../core/crypto/index.ts'
 import {
   ceremonyKeys,
   coefficientPoints,
   combinedCoefficients,
   decodePublicPolynomial,
-} from '../../../election/index.ts'
-import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../../../ledger/index.ts'
+} from '../../../core/election/index.ts'
+import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../../../core/ledger/index.ts'
 import {
   type CeremonyPlace,
   ceremonyPolynomial,
@@ -20,7 +20,7 @@ import {
   trusteePublicKey,
 } from '../../../node/keys/trustee-secrets.ts'
 import { draftHash } from '../../../node/trustee/views.ts'
-import { keyOf } from '../parties.ts'
+import { keyOf } from '../basics/parties.ts'
 
 /** Returns the seed of a trustee. The trustee in a validator's daemon has the validator's name. */
 export function seedOf(name: string): Uint8Array {

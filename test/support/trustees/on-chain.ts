@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
-import { countedMs } from '../../../ledger/ceremony-time.ts'
+import { countedMs } from '../../../core/ledger/ceremony/ceremony-time.ts'
 import {
   type Ceremony,
   type ElectionDraft,
@@ -11,14 +11,14 @@ import {
   electionRecord,
   type Transaction,
   trusteePlace,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import { type Decryptions, memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { type Logger, SILENT } from '../../../node/index.ts'
 import { createChainBoard } from '../../../node/trustee/board.ts'
 import type { Mixer } from '../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
-import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger-builders.ts'
-import type { NodeChain } from '../node-chain.ts'
+import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger/ledger-builders.ts'
+import type { NodeChain } from '../node/node-chain.ts'
 import { createInlineMixer } from './inline-mixer.ts'
 import { seedOf, trusteeNamed } from './material.ts'
 import type { Adversary } from './tampering.ts'

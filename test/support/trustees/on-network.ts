@@ -7,15 +7,15 @@ import {
   type ElectionDraft,
   electionCeremony,
   type Phase,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { type Logger, SILENT } from '../../../node/index.ts'
 import { createChainBoard } from '../../../node/trustee/board.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import { openChainStore } from '../../../storage/index.ts'
-import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger-builders.ts'
-import type { NodeNetwork } from '../node-network.ts'
+import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger/ledger-builders.ts'
+import type { NodeNetwork } from '../node/node-network.ts'
 import { seedOf } from './material.ts'
 import type { Adversary } from './tampering.ts'
 

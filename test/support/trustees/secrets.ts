@@ -1,8 +1,8 @@
 /** All secrets of a ceremony, in each form in which they could get into a log (T38). */
-import { toBase64, toHex } from '../../../base/index.ts'
-import { modOrder } from '../../../crypto/index.ts'
-import { ceremonyKeys, polynomialAt } from '../../../election/index.ts'
-import type { ElectionDraft } from '../../../ledger/index.ts'
+import { toBase64, toHex } from '../../../core/base/index.ts'
+import { modOrder } from '../../../core/crypto/index.ts'
+import { ceremonyKeys, polynomialAt } from '../../../core/election/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import {
   ceremonyPolynomial,
   ceremonySeed,

@@ -1,9 +1,10 @@
 /** Shows a trustee without a validator whatever a quorum likes to certify. */
-import { toHex, unwrap } from '../../../base/index.ts'
+
 import type { ElectionWithCeremony } from '../../../client/index.ts'
-import { decodeTransaction, type Transaction, transactionId } from '../../../ledger/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { decodeTransaction, type Transaction, transactionId } from '../../../core/ledger/index.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'
-import type { NodeChain } from '../node-chain.ts'
+import type { NodeChain } from '../node/node-chain.ts'
 import { startTrusteeOn, type TrusteeChanges } from './on-chain.ts'
 
 export interface Showing extends TrusteeChanges {

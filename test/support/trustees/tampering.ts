@@ -3,16 +3,16 @@
  * and changes it, withholds it, or submits something else.
  */
 
-import { unwrap } from '../../../base/index.ts'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
-import { type CeremonyKeys, ceremonyKeys } from '../../../election/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { type CeremonyKeys, ceremonyKeys } from '../../../core/election/index.ts'
 import {
   decodeTransaction,
   encodeTransaction,
   signTransaction,
   type Transaction,
   type Unsigned,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../network/index.ts'
 import { ceremonySeed, trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'

@@ -1,11 +1,11 @@
 /** Brings an exchange and its election onto a node's chain, with keys that trustees make themselves, and lets them open tickets. */
 import { strict as assert } from 'node:assert'
-import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../election/any/index.ts'
-import { compareCredentials } from '../../../election/index.ts'
-import { type ElectionDraft, electionOf, type Transaction } from '../../../ledger/index.ts'
-import { aDraft, aPreparation, aRoll, cast, secretOf, seededRandom } from '../ledger-builders.ts'
-import type { NodeChain } from '../node-chain.ts'
-import { aTicketStrike, credentialOf, ELECTION } from '../ticket-builders.ts'
+import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
+import { compareCredentials } from '../../../core/election/index.ts'
+import { type ElectionDraft, electionOf, type Transaction } from '../../../core/ledger/index.ts'
+import { aDraft, aPreparation, aRoll, cast, secretOf, seededRandom } from '../ledger/ledger-builders.ts'
+import { aTicketStrike, credentialOf, ELECTION } from '../ledger/ticket-builders.ts'
+import type { NodeChain } from '../node/node-chain.ts'
 import { heldBy } from './material.ts'
 import { finaliseWaiting, passTo, recordOn, waitingOn } from './on-chain.ts'
 

@@ -1,9 +1,9 @@
 /** No party can make an honest archive larger than a client accepts. Only growth is compared, not spare room. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
 import { archiveBounds } from '../../../client/archive/pace.ts'
 import { ARCHIVE_PART_BYTES } from '../../../client/limits.ts'
-import type { PlainAnswer } from '../../../election/any/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import type { PlainAnswer } from '../../../core/election/any/index.ts'
 import {
   type AnyQuestion,
   createPartialDecryption,
@@ -11,12 +11,12 @@ import {
   encodePartialDecryption,
   isNumbers,
   proveFactors,
-} from '../../../election/index.ts'
-import { MAX_TRUSTEES_JSON } from '../../../election/limits.ts'
-import { electionCeremony, type Transaction } from '../../../ledger/index.ts'
-import { MAX_DRAFT_BYTES, MAX_TOTAL_WEIGHT } from '../../../ledger/limits.ts'
-import { shareOf } from '../../support/ceremony-builders.ts'
-import { archiveOf, viewOf } from '../../support/certified-peers.ts'
+} from '../../../core/election/index.ts'
+import { MAX_TRUSTEES_JSON } from '../../../core/election/limits.ts'
+import { electionCeremony, type Transaction } from '../../../core/ledger/index.ts'
+import { MAX_DRAFT_BYTES, MAX_TOTAL_WEIGHT } from '../../../core/ledger/limits.ts'
+import { archiveOf, viewOf } from '../../support/client/certified-peers.ts'
+import { shareOf } from '../../support/ledger/ceremony-builders.ts'
 import {
   anOpenElection,
   anyBeleniosOf,
@@ -29,9 +29,9 @@ import {
   signed,
   type TestChain,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
-import { aLongDecryption, anAnyBallot, aShuffle } from '../../support/mixing-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aLongDecryption, anAnyBallot, aShuffle } from '../../support/ledger/mixing-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const question = 'Which?'
 const names = (count: number): string[] => Array.from({ length: count }, (_, i) => `name ${i}`)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { type PaperVoter, readPaperVoters } from '../../../office/voters/paper-voters.ts'
+import { type PaperVoter, readPaperVoters } from '../../../apps/office/voters/paper-voters.ts'
 
 const [HELD, RESERVE] = ['yVDErXArD7asnG', 'xVDErXArD7asnG']
 const [ANN, BOB] = ['1'.repeat(64), '2'.repeat(64)]

@@ -1,6 +1,6 @@
 /** One party tries to take the bytes of a block from the others with large transactions. */
 import { strict as assert } from 'node:assert'
-import { createUuid } from '../../../election/index.ts'
+import { createUuid } from '../../../core/election/index.ts'
 import {
   choiceElectionOf,
   type Decoded,
@@ -10,7 +10,7 @@ import {
   MAX_BLOCK_BYTES,
   MAX_BLOCK_TRANSACTIONS,
   type Transaction,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import {
   aBallot,
   aDraft,
@@ -22,8 +22,8 @@ import {
   keyOf,
   seededRandom,
   signed,
-} from '../../support/ledger-builders.ts'
-import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../support/node-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../support/node/node-chain.ts'
 
 const VOTERS = 12
 const LATER = { opensAt: GENESIS_TIME + 3_600_000, closesAt: GENESIS_TIME + 7_200_000 }

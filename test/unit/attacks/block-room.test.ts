@@ -1,7 +1,7 @@
 /** Transactions that pass the pool's first checks, and turn out to be invalid later. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
-import { sha256 } from '../../../crypto/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
 import {
   buildBlock,
   type Decoded,
@@ -11,8 +11,8 @@ import {
   splitRoll,
   transactionsRoot,
   wholeBlock,
-} from '../../../ledger/index.ts'
-import { aCeremonyRun, anAttempt, complaintBy, keyBy } from '../../support/ceremony-builders.ts'
+} from '../../../core/ledger/index.ts'
+import { aCeremonyRun, anAttempt, complaintBy, keyBy } from '../../support/ledger/ceremony-builders.ts'
 import {
   aBallot,
   aDraft,
@@ -28,9 +28,9 @@ import {
   keyOf,
   signed,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
-import { aNodeChain } from '../../support/node-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aNodeChain } from '../../support/node/node-chain.ts'
 
 describe("a registrar's rolls with a false hash", () => {
   it('take no room in a block from the transactions of others', () => {

@@ -1,8 +1,8 @@
 /** One party tries to keep the turns in blocks for itself, or to fill a block with work that is not counted. */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../crypto/index.ts'
-import { createUuid } from '../../../election/index.ts'
-import { blockRoom } from '../../../ledger/block.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { createUuid } from '../../../core/election/index.ts'
+import { blockRoom } from '../../../core/ledger/blocks/block.ts'
 import {
   buildBlock,
   encodeTransaction,
@@ -13,10 +13,10 @@ import {
   splitRoll,
   type Transaction,
   transactionsRoot,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import type { PoolEntry } from '../../../node/pool/entry.ts'
 import { PoolShares } from '../../../node/pool/shares.ts'
-import { aCeremonyRun } from '../../support/ceremony-builders.ts'
+import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
 import {
   aDraft,
   aGenesis,
@@ -30,9 +30,9 @@ import {
   signed,
   type TestChain,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
-import { aChainOfVersion3, aNewestChain } from '../../support/newest-chain.ts'
-import { aNodeChain } from '../../support/node-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aChainOfVersion3, aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aNodeChain } from '../../support/node/node-chain.ts'
 
 const TIMES = { opensAt: GENESIS_TIME + 3_600_000, closesAt: GENESIS_TIME + 7_200_000 }
 const draft = aDraft({ ...thresholdTrustees(4, 4), ...TIMES })

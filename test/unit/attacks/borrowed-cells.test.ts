@@ -3,9 +3,9 @@ import { strict as assert } from 'node:assert'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
-import { comparePeople } from '../../../office/voters/compare.ts'
-import { readPaperVoters } from '../../../office/voters/paper-voters.ts'
+import { comparePeople } from '../../../apps/office/voters/compare.ts'
+import { readPaperVoters } from '../../../apps/office/voters/paper-voters.ts'
+import { toHex } from '../../../core/base/index.ts'
 
 const [ONE, TWO] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)]
 const REGISTER = `name,credential,number\nAda,${toHex(ONE)},1\nAda,${toHex(TWO)},2\n`

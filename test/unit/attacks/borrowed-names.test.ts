@@ -1,10 +1,10 @@
 /** An administrator gives keys of its own the names of the network's institutions. Every reader must see that. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { toHex } from '../../../base/index.ts'
-import { publicCredentialsJson } from '../../../election/index.ts'
-import type { ElectionDraft } from '../../../ledger/index.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { publicCredentialsJson } from '../../../core/election/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   aChain,
   aDraft,
@@ -19,7 +19,7 @@ import {
   recordOf,
   type TestChain,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 const COURT = { name: 'Court', publicKey: keyOf('trustee 1') }
 const UNIVERSITY = { name: 'University', publicKey: keyOf('trustee 2') }

@@ -1,16 +1,17 @@
 /** One administrator gives a trustee work that does not end. The elections of another must go on. */
 import { strict as assert } from 'node:assert'
-import { ok, toHex } from '../../../base/index.ts'
+import { createClientBoard } from '../../../apps/office/trustee/client-board.ts'
 import type { Client } from '../../../client/index.ts'
-import { createUuid } from '../../../election/index.ts'
-import type { ElectionDraft } from '../../../ledger/index.ts'
+import { ok, toHex } from '../../../core/base/index.ts'
+import { createUuid } from '../../../core/election/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../node/index.ts'
 import { MAX_TRUSTEE_LANES, TRUSTEE_READ_WAIT_MS } from '../../../node/limits.ts'
 import { Lanes } from '../../../node/trustee/lanes.ts'
 import { Publications } from '../../../node/trustee/publications.ts'
 import { TallyChecks } from '../../../node/trustee/tally-checks.ts'
-import { createClientBoard } from '../../../office/trustee/client-board.ts'
+import { createManualClock } from '../../support/basics/manual-clock.ts'
 import {
   aDraft,
   aGenesis,
@@ -19,9 +20,8 @@ import {
   keyOf,
   seededRandom,
   signed,
-} from '../../support/ledger-builders.ts'
-import { createManualClock } from '../../support/manual-clock.ts'
-import { aNodeChain, type NodeChain } from '../../support/node-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aNodeChain, type NodeChain } from '../../support/node/node-chain.ts'
 import { heldBy, trusteeNamed } from '../../support/trustees/material.ts'
 import {
   finaliseWaiting,

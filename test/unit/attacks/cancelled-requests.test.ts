@@ -1,8 +1,8 @@
 /** A stranger asks for many transactions that the node lacks, and cancels. That frees its place for the next request. */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../crypto/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
 import { encodeIds, type Protocol, type RequestHandler } from '../../../network/index.ts'
-import { aNodeNetwork, nameOf } from '../../support/node-network.ts'
+import { aNodeNetwork, nameOf } from '../../support/node/node-network.ts'
 
 describe('a request for transactions that its sender has cancelled', () => {
   for (const protocol of ['transactions', 'offered'] as const)

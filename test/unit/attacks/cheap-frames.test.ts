@@ -1,8 +1,8 @@
 /** Gossip frames that cost their sender a few bytes, and their receiver much work. */
 import assert from 'node:assert/strict'
-import { fieldsOf } from '../../../network/gossip-fields.ts'
-import { meterFrames, type Reading } from '../../../network/gossip-frames.ts'
+import { fieldsOf } from '../../../network/gossip/gossip-fields.ts'
 import * as limits from '../../../network/limits.ts'
+import { meterFrames, type Reading } from '../../../network/patches/gossip-frames.ts'
 import { shareThread } from '../../../network/thread.ts'
 
 const varint = (n: number): number[] => (n < 128 ? [n] : [(n % 128) | 128, ...varint(Math.floor(n / 128))])

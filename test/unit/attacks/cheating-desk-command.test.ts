@@ -1,12 +1,12 @@
 /** A voter enrols with the command, and logs in at a cheating desk. */
 import { strict as assert } from 'node:assert'
-import { writeEnrolmentFile } from '../../../cli/credentials/enrolment-file.ts'
-import { logInResultIn, OTHER_NONCE } from '../../../cli/credentials/way-back.ts'
+import { writeEnrolmentFile } from '../../../apps/cli/credentials/enrolment-file.ts'
+import { logInResultIn, OTHER_NONCE } from '../../../apps/cli/credentials/redirect-server.ts'
 import { parseNotice, parseReceipt } from '../../../client/enrolment/answers.ts'
 import { doubtsIn, type HandedIn } from '../../../client/index.ts'
-import { aNotice, aReceipt } from '../../support/answering-desk.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { aChain, aDraft } from '../../support/ledger-builders.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { aNotice, aReceipt } from '../../support/enrolment/answering-desk.ts'
+import { aChain, aDraft } from '../../support/ledger/ledger-builders.ts'
 
 describe('the command, after a log-in at a cheating desk', () => {
   it('takes no reference and no token that was made for another nonce', () => {

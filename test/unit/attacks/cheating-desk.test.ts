@@ -1,38 +1,43 @@
 /** One enrolment desk of three cheats, or one voter does. The desks of Athens and Corinth are real. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap, utf8 } from '../../../base/index.ts'
+import { Book } from '../../../apps/enrolment/book.ts'
+import { writeEvidence } from '../../../apps/enrolment/evidence.ts'
+import { type Merged, mergeEvidence } from '../../../apps/enrolment/merge.ts'
+import { exchangesOf } from '../../../apps/enrolment/terms.ts'
+import { readVoterList } from '../../../apps/office/index.ts'
+import { findUnconfirmed } from '../../../apps/pages/vote/enrolment/enrolment.ts'
+import { openKeys } from '../../../apps/pages/vote/enrolment/keys.ts'
+import { handIn } from '../../../apps/pages/vote/enrolment/log-in.ts'
+import { isEnrolled, type State, usableKey } from '../../../apps/pages/vote/enrolment/state.ts'
 import { handInAt } from '../../../client/enrolment/desks.ts'
 import { doubtsIn, type Entry, type LoggedIn } from '../../../client/index.ts'
-import { combination, GENERATOR, hashToScalar, pointToHex, precompute } from '../../../crypto/index.ts'
-import { ballotText } from '../../../election/answer-proofs.ts'
-import { anySignatureText } from '../../../election/any/ballot-json.ts'
-import { encryptNumbers } from '../../../election/any/create-ballot.ts'
-import { groupOf, NEUTRAL } from '../../../election/any/exchange.ts'
-import { anyBallotJson } from '../../../election/any/index.ts'
-import { Book } from '../../../enrolment/book.ts'
-import { writeEvidence } from '../../../enrolment/evidence.ts'
-import { type Merged, mergeEvidence } from '../../../enrolment/merge.ts'
-import { exchangesOf } from '../../../enrolment/terms.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
+import { combination, GENERATOR, hashToScalar, pointToHex, precompute } from '../../../core/crypto/index.ts'
+import { ballotText } from '../../../core/election/answer-proofs.ts'
+import { anySignatureText } from '../../../core/election/any/ballot-json.ts'
+import { encryptNumbers } from '../../../core/election/any/create-ballot.ts'
+import { groupOf, NEUTRAL } from '../../../core/election/any/exchange.ts'
+import { anyBallotJson } from '../../../core/election/any/index.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { readVoterList } from '../../../office/index.ts'
-import { findUnconfirmed } from '../../../pages/vote/enrolment/enrolment.ts'
-import { openKeys } from '../../../pages/vote/enrolment/keys.ts'
-import { handIn } from '../../../pages/vote/enrolment/log-in.ts'
-import { isEnrolled, type State, usableKey } from '../../../pages/vote/enrolment/state.ts'
-import { type AnsweringDesk, aDeskKey, aReceipt, startAnsweringDesk } from '../../support/answering-desk.ts'
-import { anEnrolmentDesk, DESK_ELECTION, type TestDesk } from '../../support/enrolment-desk.ts'
-import { anIdentityProvider, type IdentityProvider } from '../../support/identity-provider.ts'
-import { anOpenEntry, type OpenEntry } from '../../support/log-in-entries.ts'
-import { memoryDatabase } from '../../support/memory-database.ts'
+import { keyOf, privateKeyOf } from '../../support/basics/parties.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import {
+  type AnsweringDesk,
+  aDeskKey,
+  aReceipt,
+  startAnsweringDesk,
+} from '../../support/enrolment/answering-desk.ts'
+import { anEnrolmentDesk, DESK_ELECTION, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { anIdentityProvider, type IdentityProvider } from '../../support/enrolment/identity-provider.ts'
+import { anOpenEntry, type OpenEntry } from '../../support/enrolment/log-in-entries.ts'
 import {
   anEnrolment,
   DESKS,
   type DeskContents,
   type TestEnrolment,
   type TestTicket,
-} from '../../support/merged-desks.ts'
-import { keyOf, privateKeyOf } from '../../support/parties.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+} from '../../support/enrolment/merged-desks.ts'
+import { memoryDatabase } from '../../support/storage/memory-database.ts'
 
 const VOTERS = 'name,email,weight\nAda,ada@x.example,1\nEve,eve@x.example,1\nMax,max@x.example,5\n'
 const KEYS = DESKS.map((name) => toHex(keyOf(name)))

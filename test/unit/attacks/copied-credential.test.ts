@@ -1,13 +1,18 @@
 /** A voter of a reserve hands in a credential that the first exchange of another weight has made public. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { toHex, unwrap } from '../../../base/index.ts'
-import { exchangeIn } from '../../../election/any/index.ts'
-import { compareCredentials, parsePublicCredentials, publicCredential } from '../../../election/index.ts'
-import { splitTicketStrikes } from '../../../ledger/index.ts'
-import { viewOf } from '../../support/certified-peers.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../../support/exchanges.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { exchangeIn } from '../../../core/election/any/index.ts'
+import { compareCredentials, parsePublicCredentials, publicCredential } from '../../../core/election/index.ts'
+import { splitTicketStrikes } from '../../../core/ledger/index.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import {
+  draftExchanges,
+  exchangingVoters,
+  holdExchange,
+  openExchange,
+} from '../../support/ledger/exchanges.ts'
 import {
   aPreparation,
   closeElection,
@@ -16,9 +21,9 @@ import {
   recordOf,
   secretOf,
   signed,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aTicketChain, ELECTION, openElection, openTickets } from '../../support/ledger/ticket-builders.ts'
 import { aClientOf } from '../../support/liars/scene.ts'
-import { aTicketChain, ELECTION, openElection, openTickets } from '../../support/ticket-builders.ts'
 
 /** Two light voters exchange their tickets. Then a cheat and an honest heavy voter do so in a reserve. */
 function aCopiedCredential(version: number) {

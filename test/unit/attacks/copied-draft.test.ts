@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { atADesk } from '../../support/desk.ts'
-import { aDraft, aTrustee, extend, keyOf, signed } from '../../support/ledger-builders.ts'
+import { atADesk } from '../../support/desk/desk.ts'
+import { aDraft, aTrustee, extend, keyOf, signed } from '../../support/ledger/ledger-builders.ts'
 
 describe("an administrator that copies another one's draft under a new id", () => {
   it('is named in the list of a desk, and in the terms before a registrar signs', () =>

@@ -2,16 +2,16 @@
 import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
-import { PLACES } from '../../../desk/afterwards/places.ts'
-import { ElectionFolder } from '../../../desk/folder/election.ts'
-import { settleCodes } from '../../../desk/voters/code-sets.ts'
-import { splitRoll, type Transaction, withStep } from '../../../ledger/index.ts'
-import type { Stepped } from '../../../ledger/steps.ts'
-import { readLetters } from '../../../office/letters/letters.ts'
-import { readRoll } from '../../../office/voters/roll.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { atADesk, type Browser, PASSPHRASE } from '../../support/desk.ts'
+import { PLACES } from '../../../apps/desk/afterwards/places.ts'
+import { ElectionFolder } from '../../../apps/desk/folder/election.ts'
+import { settleCodes } from '../../../apps/desk/voters/code-sets.ts'
+import { readLetters } from '../../../apps/office/letters/letters.ts'
+import { readRoll } from '../../../apps/office/voters/roll.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { splitRoll, type Transaction, withStep } from '../../../core/ledger/index.ts'
+import type { Stepped } from '../../../core/ledger/transactions/steps.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
 import {
   aDraft,
   aPreparation,
@@ -22,8 +22,8 @@ import {
   recordOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { rollSignatureBy } from '../../support/roll-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { rollSignatureBy } from '../../support/ledger/roll-builders.ts'
 
 type AtADesk = Parameters<Parameters<typeof atADesk>[0]>[0]
 

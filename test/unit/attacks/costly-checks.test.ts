@@ -1,6 +1,6 @@
 /** A party sends transactions whose cheap checks cost much, once or after every block. */
 import { strict as assert } from 'node:assert'
-import { exchangeUuid } from '../../../election/any/index.ts'
+import { exchangeUuid } from '../../../core/election/any/index.ts'
 import {
   buildBlock,
   checkTransaction,
@@ -8,12 +8,24 @@ import {
   encodeTransaction,
   NEWEST_VERSION,
   type Transaction,
-} from '../../../ledger/index.ts'
-import { aHub, aPeer, viewOf } from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
-import { aDraft, extend, inputsOf, keyOf, signed, type TestChain } from '../../support/ledger-builders.ts'
-import { aChainOfVersion3, aNewestChain, restart, upgradeToVersion4 } from '../../support/newest-chain.ts'
-import { aNodeNetwork } from '../../support/node-network.ts'
+} from '../../../core/ledger/index.ts'
+import { aHub, aPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
+import {
+  aDraft,
+  extend,
+  inputsOf,
+  keyOf,
+  signed,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
+import {
+  aChainOfVersion3,
+  aNewestChain,
+  restart,
+  upgradeToVersion4,
+} from '../../support/ledger/newest-chain.ts'
+import { aNodeNetwork } from '../../support/node/node-network.ts'
 
 const nested = (depth: number): string => '['.repeat(depth) + ']'.repeat(depth)
 

@@ -1,16 +1,16 @@
 /** Messages that hold a node's only thread. Time is counted here, not measured, so the machine's speed is no matter. */
 import assert from 'node:assert/strict'
-import { toHex } from '../../../base/index.ts'
 import { encodeMessage, statementBytes } from '../../../consensus/index.ts'
-import { type BlockHeader, blockId, encodeBlock } from '../../../ledger/index.ts'
-import { transactionsRoot } from '../../../ledger/transactions-root.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
+import { type BlockHeader, blockId, encodeBlock } from '../../../core/ledger/index.ts'
+import { createVerdictQueue } from '../../../network/gossip/verdict-queue.ts'
 import * as network from '../../../network/index.ts'
 import { shareThread } from '../../../network/thread.ts'
-import { createVerdictQueue } from '../../../network/verdict-queue.ts'
 import { REPEAT_INTERVAL_MS, START_WAIT_MS } from '../../../node/limits.ts'
-import { signAs } from '../../support/ledger-builders.ts'
-import { aNodeNetwork, nameOf } from '../../support/node-network.ts'
-import { aBlockOfBallots } from '../../support/referring-blocks.ts'
+import { signAs } from '../../support/ledger/ledger-builders.ts'
+import { aBlockOfBallots } from '../../support/ledger/referring-blocks.ts'
+import { aNodeNetwork, nameOf } from '../../support/node/node-network.ts'
 
 const isKept = (peer: string): boolean => !peer.startsWith('stranger')
 const loop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))

@@ -4,7 +4,7 @@ import { type OfferedTransaction, type Transport, withAnswerer } from '../../../
 import { shareThread } from '../../../network/thread.ts'
 import { MIN_WAITING_TRANSACTIONS, SUBMISSION_LOOK_MS } from '../../../node/limits.ts'
 import { Submissions } from '../../../node/pool/submissions.ts'
-import { createManualClock } from '../../support/manual-clock.ts'
+import { createManualClock } from '../../support/basics/manual-clock.ts'
 
 const loop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 const COST_MS = 20

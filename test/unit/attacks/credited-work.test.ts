@@ -1,10 +1,10 @@
 /** A trustee labels false work with the hash of accepted work, so that the records credit it. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
 import type { Act } from '../../../client/records/types.ts'
-import { splitProvedDecryption } from '../../../ledger/index.ts'
-import { aHub, aPeer, aSleepClock, viewOf } from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { splitProvedDecryption } from '../../../core/ledger/index.ts'
+import { aHub, aPeer, aSleepClock, viewOf } from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
 import {
   anOpenElection,
   cast,
@@ -15,9 +15,15 @@ import {
   seededRandom,
   type TestChain,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
-import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle, signer } from '../../support/mixing-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import {
+  ALL_TYPES,
+  aLongDecryption,
+  anAnyBallot,
+  aShuffle,
+  signer,
+} from '../../support/ledger/mixing-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const FALSE = 'published a shuffle or decryption that does not count'
 const SHUFFLED = 'shuffled the ballots'

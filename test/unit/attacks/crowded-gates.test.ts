@@ -1,7 +1,7 @@
 /** Other administrators and their parties fill the limits on the way into a block. See the head of `space.ts`. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { createUuid, publicCredential } from '../../../election/index.ts'
+import { createUuid, publicCredential } from '../../../core/election/index.ts'
 import {
   choiceElectionOf,
   type ElectionDraft,
@@ -10,7 +10,7 @@ import {
   identified,
   MAX_BLOCK_BYTES,
   type Transaction,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import {
   MAX_SUBMITTED_JOBS,
   MIN_WAITING_TRANSACTIONS,
@@ -21,12 +21,12 @@ import { NO_METER } from '../../../node/meter.ts'
 import { Pool, type PoolOptions } from '../../../node/pool/pool.ts'
 import { Submissions } from '../../../node/pool/submissions.ts'
 import type { BallotVerifier } from '../../../node/verifier/verifier.ts'
-import { anAttempt, certificateBy } from '../../support/ceremony-builders.ts'
-import { aChange, aMotionFor } from '../../support/governance-builders.ts'
-import { createInlineVerifier } from '../../support/inline-verifier.ts'
-import * as build from '../../support/ledger-builders.ts'
-import { aNodeChain, type NodeChain } from '../../support/node-chain.ts'
-import { quickBallots } from '../../support/quick-ballots.ts'
+import { quickBallots } from '../../support/election/quick-ballots.ts'
+import { anAttempt, certificateBy } from '../../support/ledger/ceremony-builders.ts'
+import { aChange, aMotionFor } from '../../support/ledger/governance-builders.ts'
+import * as build from '../../support/ledger/ledger-builders.ts'
+import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
+import { aNodeChain, type NodeChain } from '../../support/node/node-chain.ts'
 
 const VOTERS = 400
 const LATER = { opensAt: build.GENESIS_TIME + 1e8, closesAt: build.GENESIS_TIME + 2e8 }

@@ -1,9 +1,9 @@
 /** A polling station's list whose rows name what all voters have in common. */
 import { strict as assert } from 'node:assert'
-import { utf8 } from '../../../base/index.ts'
-import { orFail } from '../../../office/error.ts'
-import { electorateOf, matchPaperList } from '../../../office/voters/paper-list.ts'
-import { readVoterList } from '../../../office/voters/voter-list.ts'
+import { orFail } from '../../../apps/office/error.ts'
+import { electorateOf, matchPaperList } from '../../../apps/office/voters/paper-list.ts'
+import { readVoterList } from '../../../apps/office/voters/voter-list.ts'
+import { utf8 } from '../../../core/base/index.ts'
 
 describe('a paper list whose rows fit all voters', () => {
   it('is read without comparing all pairs, and still strikes off a clear row', () => {

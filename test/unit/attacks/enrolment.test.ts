@@ -3,18 +3,23 @@ import { strict as assert } from 'node:assert'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { toHex, unwrap, utf8 } from '../../../base/index.ts'
+import { Book } from '../../../apps/enrolment/book.ts'
+import { type Merged, mergeEvidence } from '../../../apps/enrolment/merge.ts'
+import { type MadeRolls, makeRolls } from '../../../apps/enrolment/roll.ts'
+import { readVoterList } from '../../../apps/office/index.ts'
+import type { Desk } from '../../../apps/office/prompter.ts'
+import { writeRoll } from '../../../apps/office/voters/credentials.ts'
 import type { Entry } from '../../../client/index.ts'
-import { compareCredentials } from '../../../election/index.ts'
-import { Book } from '../../../enrolment/book.ts'
-import { type Merged, mergeEvidence } from '../../../enrolment/merge.ts'
-import { type MadeRolls, makeRolls } from '../../../enrolment/roll.ts'
-import type { Desk } from '../../../office/desk.ts'
-import { readVoterList } from '../../../office/index.ts'
-import { writeRoll } from '../../../office/voters/credentials.ts'
-import { aRoll, keyOf } from '../../support/ledger-builders.ts'
-import { memoryDatabase } from '../../support/memory-database.ts'
-import { anEnrolment, DESKS, type TestEnrolment, type TestTicket } from '../../support/merged-desks.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
+import { compareCredentials } from '../../../core/election/index.ts'
+import {
+  anEnrolment,
+  DESKS,
+  type TestEnrolment,
+  type TestTicket,
+} from '../../support/enrolment/merged-desks.ts'
+import { aRoll, keyOf } from '../../support/ledger/ledger-builders.ts'
+import { memoryDatabase } from '../../support/storage/memory-database.ts'
 
 const LIST =
   'name,votes,email\nAda,1,ada@x.example\nBo,1,bo@x.example\nEve,1,eve@x.example\nMax,5,max@x.example\n'

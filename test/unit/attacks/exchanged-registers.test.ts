@@ -1,11 +1,16 @@
 /** One registrar invents a register of an exchanged roll, or copies a roll into another group's reserve. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
-import { compareCredentials, publicCredential, publicCredentialsJson } from '../../../election/index.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../../support/exchanges.ts'
-import { recordOf } from '../../support/ledger-builders.ts'
-import { aTicketChain } from '../../support/ticket-builders.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { compareCredentials, publicCredential, publicCredentialsJson } from '../../../core/election/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import {
+  draftExchanges,
+  exchangingVoters,
+  holdExchange,
+  openExchange,
+} from '../../support/ledger/exchanges.ts'
+import { recordOf } from '../../support/ledger/ledger-builders.ts'
+import { aTicketChain } from '../../support/ledger/ticket-builders.ts'
 
 function rollOf(keys: readonly Uint8Array[]): string {
   const entries = [...keys].sort(compareCredentials).map((credential) => ({ credential, weight: 1n }))

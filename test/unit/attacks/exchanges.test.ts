@@ -1,16 +1,21 @@
 /** What an administrator tries with further exchanges, in order to add votes. */
 import { strict as assert } from 'node:assert'
-import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../election/any/index.ts'
-import { publicCredential } from '../../../election/index.ts'
-import type { ElectionDraft } from '../../../ledger/index.ts'
-import { countingExchanges, electionCeremony, provenCiphertexts } from '../../../ledger/index.ts'
-import { writeRoll } from '../../../office/voters/credentials.ts'
-import { aHub, aPeer, viewOf } from '../../support/certified-peers.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { createClient } from '../../support/client.ts'
-import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/exchange-builders.ts'
-import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../../support/exchanges.ts'
-import { aMotion, anApproval } from '../../support/governance-builders.ts'
+import { writeRoll } from '../../../apps/office/voters/credentials.ts'
+import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
+import { publicCredential } from '../../../core/election/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { countingExchanges, electionCeremony, provenCiphertexts } from '../../../core/ledger/index.ts'
+import { aHub, aPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { createClient } from '../../support/client/client.ts'
+import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/ledger/exchange-builders.ts'
+import {
+  draftExchanges,
+  exchangingVoters,
+  holdExchange,
+  openExchange,
+} from '../../support/ledger/exchanges.ts'
+import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
   aGenesis,
@@ -22,10 +27,10 @@ import {
   recordOf,
   secretOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
-import { assertRefused } from '../../support/refusals.ts'
-import * as tickets from '../../support/ticket-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { assertRefused } from '../../support/ledger/refusals.ts'
+import * as tickets from '../../support/ledger/ticket-builders.ts'
 
 const FRIEND: Partial<ElectionDraft> = { registrars: [keyOf('registrar 3')], registrarThreshold: 1 }
 

@@ -1,13 +1,13 @@
 /** One trustee of four, of which three decrypt, publishes false factors with proofs that Belenios accepts. */
 import { strict as assert } from 'node:assert'
-import { concat, unwrap } from '../../../base/index.ts'
-import { encodeLongDecryption } from '../../../election/any/index.ts'
+import { concat, unwrap } from '../../../core/base/index.ts'
+import { encodeLongDecryption } from '../../../core/election/any/index.ts'
 import {
   decodeTally,
   type EncryptedTally,
   encodePartialDecryption,
   proveFactors,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import {
   electionCeremony,
   mixedTallyOf,
@@ -15,9 +15,9 @@ import {
   resultOf,
   splitMixing,
   splitProvedDecryption,
-} from '../../../ledger/index.ts'
-import { shareOf } from '../../support/ceremony-builders.ts'
+} from '../../../core/ledger/index.ts'
 import { aFalseDecryption } from '../../support/election/false-factors.ts'
+import { shareOf } from '../../support/ledger/ceremony-builders.ts'
 import {
   aBallot,
   aDecryption,
@@ -33,10 +33,16 @@ import {
   signed,
   type TestChain,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
-import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle, signer } from '../../support/mixing-builders.ts'
-import { aChainOfVersion3, aNewestChain, restart } from '../../support/newest-chain.ts'
-import { assertRefused } from '../../support/refusals.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import {
+  ALL_TYPES,
+  aLongDecryption,
+  anAnyBallot,
+  aShuffle,
+  signer,
+} from '../../support/ledger/mixing-builders.ts'
+import { aChainOfVersion3, aNewestChain, restart } from '../../support/ledger/newest-chain.ts'
+import { assertRefused } from '../../support/ledger/refusals.ts'
 
 const CHEAT = 'trustee 3'
 const VOTERS = [0, 1, 2]

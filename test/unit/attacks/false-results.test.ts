@@ -1,10 +1,10 @@
 /** What commands, reports and notices say of a ranking in which some people voted on paper. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
+import { noticeText } from '../../../apps/desk/afterwards/tables.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
 import { recordFigures } from '../../../client/index.ts'
-import { noticeText } from '../../../desk/afterwards/tables.ts'
-import { TEXTS } from '../../../desk/texts/en.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   aChain,
   aGenesis,
@@ -16,8 +16,8 @@ import {
   extend,
   recordOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../../support/mixing-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../../support/ledger/mixing-builders.ts'
 
 const NAMES_WINNERS = /Winners?:|elected in|Enough votes for a seat|More ballots prefer/
 const NAMES_NONE = /No winner can be named from these ballots alone/

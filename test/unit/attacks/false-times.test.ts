@@ -1,15 +1,22 @@
 /** An administrator drafts an election of one minute, and gives the registrar a file that says a week. */
 
 import { strict as assert } from 'node:assert'
-import { custodySection } from '../../../desk/elections/custody.ts'
-import { termsSection } from '../../../desk/elections/terms.ts'
-import { TEXTS } from '../../../desk/texts/en.ts'
-import { exchangeQuestion } from '../../../election/any/index.ts'
-import { checkTransaction } from '../../../ledger/index.ts'
-import { showTerms } from '../../../office/records/terms.ts'
-import { type ChainCommands, withChainCommands } from '../../support/chain-commands.ts'
-import { aDraft, aPreparation, aRoll, extend, GENESIS_TIME, recordOf } from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+import { custodySection } from '../../../apps/desk/elections/custody.ts'
+import { termsSection } from '../../../apps/desk/elections/terms.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { showTerms } from '../../../apps/office/records/terms.ts'
+import { exchangeQuestion } from '../../../core/election/any/index.ts'
+import { checkTransaction } from '../../../core/ledger/index.ts'
+import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
+import {
+  aDraft,
+  aPreparation,
+  aRoll,
+  extend,
+  GENESIS_TIME,
+  recordOf,
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 import { runCommand } from '../cli/command-line.ts'
 
 const DAY_MS = 86_400_000

@@ -2,7 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
+import { readRegister } from '../../../apps/office/voters/register.ts'
+import { toHex } from '../../../core/base/index.ts'
 import {
   createCredential,
   createEnrolment,
@@ -10,12 +11,11 @@ import {
   paperCodeText,
   publicCredential,
   publicCredentialsJson,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
-import { readRegister } from '../../../office/voters/register.ts'
-import { atADesk } from '../../support/desk.ts'
-import * as b from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { atADesk } from '../../support/desk/desk.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../cli/command-line.ts'
 
 const [ADA, BEN] = [0, 1].map((voter) => toHex(publicCredential(b.secretOf(voter))))

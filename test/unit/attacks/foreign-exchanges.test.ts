@@ -2,18 +2,18 @@ import assert from 'node:assert/strict'
 import { mkdir, mkdtemp, rm, symlink } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { ElectionFolder } from '../../../apps/desk/folder/election.ts'
+import { DeskFolder } from '../../../apps/desk/folder/folder.ts'
+import { pollsAmong } from '../../../apps/office/records/poll-text.ts'
+import { lookAtLetters } from '../../../apps/pages/vote/enrolment/letters.ts'
+import { hasExchange } from '../../../apps/pages/vote/enrolment/needed.ts'
+import type { State } from '../../../apps/pages/vote/enrolment/state.ts'
 import { openVoter } from '../../../client/voter.ts'
-import { ElectionFolder } from '../../../desk/folder/election.ts'
-import { DeskFolder } from '../../../desk/folder/folder.ts'
-import { exchangeUuid } from '../../../election/any/index.ts'
-import { type ElectionSummary, electorateUuid, genesisFile } from '../../../ledger/index.ts'
+import { exchangeUuid } from '../../../core/election/any/index.ts'
+import { type ElectionSummary, electorateUuid, genesisFile } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
-import { pollsAmong } from '../../../office/records/poll-text.ts'
-import { lookAtLetters } from '../../../pages/vote/enrolment/letters.ts'
-import { hasExchange } from '../../../pages/vote/enrolment/needed.ts'
-import type { State } from '../../../pages/vote/enrolment/state.ts'
-import { aPeer, viewOf } from '../../support/certified-peers.ts'
-import { draftExchanges } from '../../support/exchanges.ts'
+import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { draftExchanges } from '../../support/ledger/exchanges.ts'
 import {
   aDraft,
   aPreparation,
@@ -22,9 +22,9 @@ import {
   keyOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { createMemoryHub } from '../../support/memory-hub.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { createMemoryHub } from '../../support/network/memory-hub.ts'
 
 /** Another administrator drafts an ordinary election that opens soon. */
 function draftForeign(chain: TestChain, uuid: string): void {

@@ -1,13 +1,13 @@
 /** A faulty validator, or a stranger with copies, makes an honest node forward and journal messages without end. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
 import { encodeMessage, type Message, type Statement, statementBytes } from '../../../consensus/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { decodeEnvelope, encodeEnvelope, peerNameOf } from '../../../network/index.ts'
 import { PeerBudgets } from '../../../node/agreement/peer-budgets.ts'
 import { SILENT } from '../../../node/index.ts'
 import { PEER_MESSAGES_BURST, REPEAT_INTERVAL_MS, START_WAIT_MS } from '../../../node/limits.ts'
-import { aGenesis, signAs } from '../../support/ledger-builders.ts'
-import { aNodeNetwork, type NodeNetwork, nameOf } from '../../support/node-network.ts'
+import { aGenesis, signAs } from '../../support/ledger/ledger-builders.ts'
+import { aNodeNetwork, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'
 
 const SENT = 200
 const FEW = 12

@@ -1,15 +1,21 @@
 /** A stranger has an honest node forward a batch with a part that this node never verified, and that others refuse. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
-import { acceleratorBytes, createUuid } from '../../../election/index.ts'
-import { encodeTransaction, identified, type Transaction } from '../../../ledger/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { acceleratorBytes, createUuid } from '../../../core/election/index.ts'
+import { encodeTransaction, identified, type Transaction } from '../../../core/ledger/index.ts'
 import { decodeTransactionBatch, encodeTransactionBatch, peerNameOf } from '../../../network/index.ts'
 import { MAX_ACCELERATOR_RATIO } from '../../../node/limits.ts'
 import { receiveGossip } from '../../../node/peers/gossip.ts'
 import { type Held, outcomesOf } from '../../../node/pool/held.ts'
 import { aBallot, anElection, aQuestion } from '../../support/election/builders.ts'
-import { aDraft, aPreparation, aRoll, privateKeyOf, seededRandom } from '../../support/ledger-builders.ts'
-import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../support/node-chain.ts'
+import {
+  aDraft,
+  aPreparation,
+  aRoll,
+  privateKeyOf,
+  seededRandom,
+} from '../../support/ledger/ledger-builders.ts'
+import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../support/node/node-chain.ts'
 
 const VALIDATOR = peerNameOf(privateKeyOf('validator'))
 const SECOND_ID = peerNameOf(privateKeyOf('second id'))

@@ -1,6 +1,6 @@
 /** An administrator holds tiny elections until a trustee's record of decryptions is full. */
 import { strict as assert } from 'node:assert'
-import { fromJson, utf8 } from '../../../base/index.ts'
+import { fromJson, utf8 } from '../../../core/base/index.ts'
 import { DECRYPTED_PATH, type Decryption, openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { type Files, memoryFiles } from '../../../storage/index.ts'
 

@@ -1,9 +1,9 @@
-import '../../../network/older-engines.ts'
+import '../../../network/patches/older-engines.ts'
 import { strict as assert } from 'node:assert'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
-import { createNodeHost } from '../../../network/node-host.ts'
+import { createNodeHost } from '../../../network/hosts/node-host.ts'
 
 /** More than the buffers of the operating system take. */
 const UNREAD_BYTES = 64 * 2 ** 20

@@ -2,20 +2,20 @@
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
-import { checkLines } from '../../../desk/polling/checked.ts'
-import { TEXTS } from '../../../desk/texts/en.ts'
+import { checkLines } from '../../../apps/desk/polling/checked.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { toHex } from '../../../core/base/index.ts'
 import {
   compareCredentials,
   createCredential,
   createPaperCode,
   paperCodeText,
-} from '../../../election/index.ts'
-import { checkTransaction } from '../../../ledger/index.ts'
+} from '../../../core/election/index.ts'
+import { checkTransaction } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
-import { atADesk, type DeskScene } from '../../support/desk.ts'
-import * as b from '../../support/ledger-builders.ts'
-import { anXlsx } from '../../support/workbooks.ts'
+import { atADesk, type DeskScene } from '../../support/desk/desk.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
+import { anXlsx } from '../../support/office/workbooks.ts'
 import { runCommand } from '../cli/command-line.ts'
 
 const SECOND = { registrar: 'registrar 2', protocolVersion: 4 }

@@ -1,16 +1,16 @@
 import { strict as assert } from 'node:assert'
-import { createAdmission } from '../../../network/admission.ts'
+import { createVerdictQueue } from '../../../network/gossip/verdict-queue.ts'
 import { MAX_CONNECTIONS, PROTOCOL_LIMITS, TOPIC_LIMITS, type Topic } from '../../../network/index.ts'
-import { createVerdictQueue } from '../../../network/verdict-queue.ts'
+import { createAdmission } from '../../../network/requests/admission.ts'
 import { Assembly } from '../../../node/agreement/assembly.ts'
 import { SILENT } from '../../../node/index.ts'
 import { ASSEMBLY_TIMEOUT_MS, MAX_ASSEMBLIES, MAX_ASSEMBLIES_PER_PEER } from '../../../node/limits.ts'
 import { meteredTransport } from '../../../node/metrics/events.ts'
 import { Instruments } from '../../../node/metrics/instruments.ts'
 import { Standings } from '../../../node/sync/standings.ts'
-import { createManualClock } from '../../support/manual-clock.ts'
-import { createMemoryHub } from '../../support/memory-hub.ts'
-import { aBlockOfBallots } from '../../support/referring-blocks.ts'
+import { createManualClock } from '../../support/basics/manual-clock.ts'
+import { aBlockOfBallots } from '../../support/ledger/referring-blocks.ts'
+import { createMemoryHub } from '../../support/network/memory-hub.ts'
 
 const STRANGERS = Array.from({ length: MAX_CONNECTIONS }, (_, i) => `stranger ${i}`)
 const SILENT_STRANGERS = STRANGERS.slice(0, 2 * MAX_ASSEMBLIES)

@@ -5,11 +5,11 @@ import {
   exchangeQuestion,
   exchangesAmong,
   exchangeUuid,
-} from '../../../election/any/index.ts'
-import { checkTransaction, genesisFile } from '../../../ledger/index.ts'
-import { MAX_EXCHANGES } from '../../../ledger/limits.ts'
-import { aPeer, viewOf } from '../../support/certified-peers.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
+} from '../../../core/election/any/index.ts'
+import { checkTransaction, genesisFile } from '../../../core/ledger/index.ts'
+import { MAX_EXCHANGES } from '../../../core/ledger/limits.ts'
+import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   aDraft,
   anOpenElection,
@@ -17,9 +17,9 @@ import {
   keyOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { createMemoryHub } from '../../support/memory-hub.ts'
-import { aChainOfVersion3, aNewestChain } from '../../support/newest-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aChainOfVersion3, aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { createMemoryHub } from '../../support/network/memory-hub.ts'
 
 const LATER = 'ZZZZZZZZZZZZZZ'
 const HIDDEN = exchangeUuid(LATER, 0)

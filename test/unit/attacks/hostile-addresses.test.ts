@@ -4,9 +4,9 @@ import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { requireUsableAddresses } from '../../../cli/governance/addresses.ts'
-import { shellWord } from '../../../cli/governance/intent.ts'
-import { genesisFile } from '../../../ledger/index.ts'
+import { requireUsableAddresses } from '../../../apps/cli/governance/addresses.ts'
+import { shellWord } from '../../../apps/cli/governance/intent.ts'
+import { genesisFile } from '../../../core/ledger/index.ts'
 import {
   createLibp2pTransport,
   type Libp2pOptions,
@@ -16,8 +16,8 @@ import {
 import { startDaemon } from '../../../node/daemon.ts'
 import { createHome, openHome } from '../../../node/home/home.ts'
 import type { RootLogger } from '../../../node/log.ts'
-import { aGenesis, privateKeyOf } from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 
 const CHEAT = peerNameOf(privateKeyOf('cheat'))
 const under = (peer: string, address: string): string => address.replace(/p2p\/.*/, `p2p/${peer}`)

@@ -2,12 +2,12 @@
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
-import type { EvidenceHead } from '../../../enrolment/evidence.ts'
-import { LATE_ENTRY_MS } from '../../../enrolment/limits.ts'
-import { anEnrolment, DESKS, type TestEnrolment } from '../../support/merged-desks.ts'
-import { keyOf } from '../../support/parties.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import type { EvidenceHead } from '../../../apps/enrolment/evidence.ts'
+import { LATE_ENTRY_MS } from '../../../apps/enrolment/limits.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { keyOf } from '../../support/basics/parties.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { anEnrolment, DESKS, type TestEnrolment } from '../../support/enrolment/merged-desks.ts'
 import { type CommandRun, runCommand } from '../cli/command-line.ts'
 
 describe('psephos enrolment roll, with files that can lack entries', () => {

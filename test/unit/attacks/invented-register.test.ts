@@ -2,25 +2,25 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
-import type { ElectionFolder } from '../../../desk/folder/election.ts'
-import { keepRegister } from '../../../desk/voters/kept-register.ts'
+import type { ElectionFolder } from '../../../apps/desk/folder/election.ts'
+import { keepRegister } from '../../../apps/desk/voters/kept-register.ts'
+import { readLetters } from '../../../apps/enrolment/letters.ts'
+import { generateCredentials } from '../../../apps/office/voters/credentials.ts'
+import { checkRoll, readRoll } from '../../../apps/office/voters/roll.ts'
+import { toHex } from '../../../core/base/index.ts'
 import {
   createCredential,
   createEnrolment,
   createUuid,
   enrolmentTexts,
   publicCredentialsJson,
-} from '../../../election/index.ts'
-import { readLetters } from '../../../enrolment/letters.ts'
+} from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { generateCredentials } from '../../../office/voters/credentials.ts'
-import { checkRoll, readRoll } from '../../../office/voters/roll.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { atADesk, PASSPHRASE as passphrase } from '../../support/desk.ts'
-import * as b from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { atADesk, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const LIST = 'name,number,email\nAda,11,a@example.org\n=Ben(),12,\nCy  Müller,013,c@example.org\n'
 const UNPROVEN = /NOT CHECKED: who wrote/

@@ -1,9 +1,9 @@
 /** A desk that knows a nonce before the voter has a token for it can get an older token from a helping voter. */
 import { strict as assert } from 'node:assert'
-import { findUnconfirmed } from '../../../pages/vote/enrolment/enrolment.ts'
-import { type Key, openKeys } from '../../../pages/vote/enrolment/keys.ts'
-import { askDesks, handIn, leave } from '../../../pages/vote/enrolment/log-in.ts'
-import { isEnrolled, keyOf, type State } from '../../../pages/vote/enrolment/state.ts'
+import { findUnconfirmed } from '../../../apps/pages/vote/enrolment/enrolment.ts'
+import { type Key, openKeys } from '../../../apps/pages/vote/enrolment/keys.ts'
+import { askDesks, handIn, leave } from '../../../apps/pages/vote/enrolment/log-in.ts'
+import { isEnrolled, keyOf, type State } from '../../../apps/pages/vote/enrolment/state.ts'
 
 describe("the voters' page, on its way to a desk", () => {
   const election = 'election'

@@ -1,9 +1,9 @@
 /** A registrar publishes large rolls that no other registrar will sign. */
 import { strict as assert } from 'node:assert'
-import { createUuid } from '../../../election/index.ts'
-import { checkTransaction, splitRoll, type Transaction, withStep } from '../../../ledger/index.ts'
-import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS } from '../../../ledger/limits.ts'
-import { findElection, withElection } from '../../../ledger/state.ts'
+import { createUuid } from '../../../core/election/index.ts'
+import { checkTransaction, splitRoll, type Transaction, withStep } from '../../../core/ledger/index.ts'
+import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS } from '../../../core/ledger/limits.ts'
+import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aDraft,
   aRoll,
@@ -13,8 +13,8 @@ import {
   seededRandom,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { aNewestChain, restart } from '../../support/newest-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain, restart } from '../../support/ledger/newest-chain.ts'
 
 type Chunk = ReturnType<typeof splitRoll>[number]
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { custodyLines } from '../../../client/custody/index.ts'
 import { certifiedGenesis, custodyOf } from '../../../client/index.ts'
-import { electionCeremony } from '../../../ledger/index.ts'
-import { aCeremonyRun } from '../../support/ceremony-builders.ts'
-import * as L from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+import { electionCeremony } from '../../../core/ledger/index.ts'
+import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
+import * as L from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 describe('an administrator whose own trustees stay out of the key of the election', () => {
   it('does not hide that they could decrypt its exchange', () => {

@@ -5,12 +5,12 @@ import { createReader } from '../../../client/connect.ts'
 import { readBallot, readElection } from '../../../client/reads.ts'
 import { resumeBallot, type VotingReader } from '../../../client/voting/cast.ts'
 import { verifyReceipt } from '../../../client/voting/receipt.ts'
-import { ballotId, tracker } from '../../../election/index.ts'
-import { validatorsAt } from '../../../ledger/index.ts'
-import { aHub, aPeer, certify, startPeer, viewOf } from '../../support/certified-peers.ts'
-import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/governance-builders.ts'
-import { aBallot, anOpenElection, beleniosOf, extend } from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+import { ballotId, tracker } from '../../../core/election/index.ts'
+import { validatorsAt } from '../../../core/ledger/index.ts'
+import { aHub, aPeer, certify, startPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'
+import { aBallot, anOpenElection, beleniosOf, extend } from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 describe('a peer that chooses the blocks that it shows', () => {
   it('cannot spoil a receipt by leaving out the ends of validator sets', async () => {

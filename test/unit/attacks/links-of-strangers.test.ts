@@ -1,14 +1,14 @@
 /** A stranger sends a voter a link to the genuine page, with an exchange and a code of its own choice. */
 import assert from 'node:assert/strict'
-import { codeOf, PageError } from '../../../pages/parts/problem.ts'
-import { writeTime } from '../../../pages/parts/times.ts'
-import { prepareLetter, reserveOpening } from '../../../pages/vote/enrolment/letters.ts'
-import { hasExchange } from '../../../pages/vote/enrolment/needed.ts'
-import { mistakeOf } from '../../../pages/vote/enrolment/screens/letter.ts'
-import type { State } from '../../../pages/vote/enrolment/state.ts'
-import { startScreen } from '../../../pages/vote/screens/start.ts'
-import { TEXTS } from '../../../pages/vote/texts/en.ts'
-import type { Visit } from '../../../pages/vote/visit.ts'
+import { codeOf, PageError } from '../../../apps/pages/parts/problem.ts'
+import { writeTime } from '../../../apps/pages/parts/times.ts'
+import { prepareLetter, reserveOpening } from '../../../apps/pages/vote/enrolment/letters.ts'
+import { hasExchange } from '../../../apps/pages/vote/enrolment/needed.ts'
+import { mistakeOf } from '../../../apps/pages/vote/enrolment/screens/letter.ts'
+import type { State } from '../../../apps/pages/vote/enrolment/state.ts'
+import { startScreen } from '../../../apps/pages/vote/screens/start.ts'
+import { TEXTS } from '../../../apps/pages/vote/texts/en.ts'
+import type { Visit } from '../../../apps/pages/vote/visit.ts'
 
 type Exchange = Parameters<typeof reserveOpening>[0][number]
 

@@ -1,10 +1,10 @@
-import '../../../network/older-engines.ts'
+import '../../../network/patches/older-engines.ts'
 import { strict as assert } from 'node:assert'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
-import { dnsaddrResolvers } from '../../../network/dnsaddr.ts'
+import { createNode } from '../../../network/hosts/libp2p-node.ts'
 import { peerNameOf } from '../../../network/index.ts'
-import { createNode } from '../../../network/libp2p-node.ts'
+import { dnsaddrResolvers } from '../../../network/patches/dnsaddr.ts'
 
 const KEY = new Uint8Array(32).fill(1)
 const PEER = peerNameOf(KEY)

@@ -1,12 +1,16 @@
 /** What the next person at a shared device, or one enrolment desk, tries with a voter's log-in. */
 import { strict as assert } from 'node:assert'
+import { PERSON_BURST, REFERENCE_MS, REFERENCES_MAX } from '../../../apps/enrolment/limits.ts'
+import { References } from '../../../apps/enrolment/references.ts'
+import { chooseDesk } from '../../../apps/pages/vote/enrolment/log-in.ts'
 import { type DeskNotice, logInAddress, takeToken } from '../../../client/index.ts'
-import { PERSON_BURST, REFERENCE_MS, REFERENCES_MAX } from '../../../enrolment/limits.ts'
-import { References } from '../../../enrolment/references.ts'
-import { chooseDesk } from '../../../pages/vote/enrolment/log-in.ts'
-import { anEnrolmentDesk, type TestDesk } from '../../support/enrolment-desk.ts'
-import { anIdentityProvider, type IdentityProvider, logInByForm } from '../../support/identity-provider.ts'
-import { anOpenEntry, type OpenEntry } from '../../support/log-in-entries.ts'
+import { anEnrolmentDesk, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
+import {
+  anIdentityProvider,
+  type IdentityProvider,
+  logInByForm,
+} from '../../support/enrolment/identity-provider.ts'
+import { anOpenEntry, type OpenEntry } from '../../support/enrolment/log-in-entries.ts'
 
 describe('the token of a log-in', () => {
   it("is not in an address of the browser's history, and its reference is valid once", async () => {

@@ -1,9 +1,9 @@
-import '../../../network/older-engines.ts'
+import '../../../network/patches/older-engines.ts'
 import { strict as assert } from 'node:assert'
 import { publicKeyToProtobuf } from '@libp2p/crypto/keys'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
-import { createNode } from '../../../network/libp2p-node.ts'
+import { createNode } from '../../../network/hosts/libp2p-node.ts'
 
 /** The bytes after their length, which is a varint below 16,384. */
 function sized(bytes: readonly number[]): readonly number[] {

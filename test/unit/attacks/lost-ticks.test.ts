@@ -1,6 +1,6 @@
 /** A cheating registrar must not be able to make the tick or the strike of another voter disappear. */
 import { strict as assert } from 'node:assert'
-import { isAmong } from '../../../desk/polling/late.ts'
+import { isAmong } from '../../../apps/desk/polling/late.ts'
 import {
   type PaperFile,
   sourcesIn,
@@ -9,13 +9,18 @@ import {
   unticked,
   waitingIn,
   withoutSource,
-} from '../../../desk/polling/paper-file.ts'
-import type { KnownVoter } from '../../../desk/polling/search.ts'
-import { MAX_VOTERS, type TransactionOf } from '../../../ledger/index.ts'
-import { findElection } from '../../../ledger/state.ts'
-import { checkTicketStrike } from '../../../ledger/tickets.ts'
-import { seededRandom } from '../../support/parties.ts'
-import { anExchangedElection, aTicketStrike, ELECTION, nameTickets } from '../../support/ticket-builders.ts'
+} from '../../../apps/desk/polling/paper-file.ts'
+import type { KnownVoter } from '../../../apps/desk/polling/search.ts'
+import { MAX_VOTERS, type TransactionOf } from '../../../core/ledger/index.ts'
+import { findElection } from '../../../core/ledger/state/state.ts'
+import { checkTicketStrike } from '../../../core/ledger/tickets/tickets.ts'
+import { seededRandom } from '../../support/basics/parties.ts'
+import {
+  anExchangedElection,
+  aTicketStrike,
+  ELECTION,
+  nameTickets,
+} from '../../support/ledger/ticket-builders.ts'
 
 const EMPTY: PaperFile = { version: 1, waiting: [], sent: [], unclear: [] }
 const SOURCES = [undefined, 'false', 'honest', 'third']

@@ -1,11 +1,11 @@
 /** One registrar's desks lie to the voters' page about what they are for, and until when. */
 import { strict as assert } from 'node:assert'
+import { type Key, openKeys } from '../../../apps/pages/vote/enrolment/keys.ts'
+import { askDesks, handIn, leave } from '../../../apps/pages/vote/enrolment/log-in.ts'
+import { startOf } from '../../../apps/pages/vote/enrolment/screens/start.ts'
+import { isEnrolled, keyOf, type State } from '../../../apps/pages/vote/enrolment/state.ts'
+import { TEXTS } from '../../../apps/pages/vote/enrolment/texts/en.ts'
 import { type DeskNotice, doubtsIn, type HandedIn } from '../../../client/index.ts'
-import { type Key, openKeys } from '../../../pages/vote/enrolment/keys.ts'
-import { askDesks, handIn, leave } from '../../../pages/vote/enrolment/log-in.ts'
-import { startOf } from '../../../pages/vote/enrolment/screens/start.ts'
-import { isEnrolled, keyOf, type State } from '../../../pages/vote/enrolment/state.ts'
-import { TEXTS } from '../../../pages/vote/enrolment/texts/en.ts'
 
 const election = 'election'
 const OPEN = { election, opensAt: 0, closesAt: Date.UTC(9000), provider: 'P' }

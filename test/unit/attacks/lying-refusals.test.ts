@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
+import { DoubtfulRefusal, send } from '../../../apps/office/transact.ts'
 import { type Client, RESUBMIT_AFTER_MS } from '../../../client/index.ts'
-import type { Transaction } from '../../../ledger/index.ts'
-import { DoubtfulRefusal, send } from '../../../office/transact.ts'
-import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
+import type { Transaction } from '../../../core/ledger/index.ts'
+import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
 import {
   aBallot,
   beleniosOf,
@@ -11,8 +11,8 @@ import {
   closeElection,
   extend,
   seededRandom,
-} from '../../support/ledger-builders.ts'
-import { aVotersElection, CREDENTIALS, VOTERS_UUID as uuid } from '../../support/voters-election.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aVotersElection, CREDENTIALS, VOTERS_UUID as uuid } from '../../support/ledger/voters-election.ts'
 
 /** Peers that give these answers in turn, and then repeat the last. All but the first peer put what they take in a block. */
 async function aScene(...answers: readonly (readonly string[])[]) {

@@ -1,8 +1,8 @@
 /** A quorum of validators certifies other ceremonies and drafts to trustees without a validator (T24). */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
-import { decodePublicPolynomial } from '../../../election/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { decodePublicPolynomial } from '../../../core/election/index.ts'
 import {
   choiceElectionOf,
   type ElectionDraft,
@@ -10,13 +10,13 @@ import {
   signTransaction,
   type Transaction,
   transactionId,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import { createChainBoard } from '../../../node/trustee/board.ts'
-import { aBallot, aGenesis, cast, keyOf } from '../../support/ledger-builders.ts'
-import { ALL_TYPES } from '../../support/mixing-builders.ts'
-import { aNodeChain, type NodeChain } from '../../support/node-chain.ts'
+import { aBallot, aGenesis, cast, keyOf } from '../../support/ledger/ledger-builders.ts'
+import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
+import { aNodeChain, type NodeChain } from '../../support/node/node-chain.ts'
 import { earlierPart } from '../../support/trustees/earlier.ts'
 import { heldBy, seedOf } from '../../support/trustees/material.ts'
 import {

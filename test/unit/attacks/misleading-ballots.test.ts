@@ -1,15 +1,19 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
-import { readCandidates, readChoice } from '../../../cli/voting/typed-answers.ts'
+import { readCandidates, readChoice } from '../../../apps/cli/voting/typed-answers.ts'
+import { learn, speak } from '../../../apps/pages/parts/original.ts'
+import { countElements } from '../../../apps/pages/results/counting/elements.ts'
+import type { Words } from '../../../apps/pages/results/words.ts'
 import { COUNT_TEXTS } from '../../../client/counting/index.ts'
 import { createChallenge, verifyChallenge } from '../../../client/voting/challenge.ts'
-import { createAnyElection, encryptAnyBallot, type NumbersQuestion } from '../../../election/any/index.ts'
-import { recorded } from '../../../election/index.ts'
-import { learn, speak } from '../../../pages/parts/original.ts'
-import { countElements } from '../../../pages/results/counting/elements.ts'
-import type { Words } from '../../../pages/results/words.ts'
-import { seededRandom } from '../../support/ledger-builders.ts'
-import { aVotersElection, challengeOf, madeBallot } from '../../support/voters-election.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import {
+  createAnyElection,
+  encryptAnyBallot,
+  type NumbersQuestion,
+} from '../../../core/election/any/index.ts'
+import { recorded } from '../../../core/election/index.ts'
+import { seededRandom } from '../../support/ledger/ledger-builders.ts'
+import { aVotersElection, challengeOf, madeBallot } from '../../support/ledger/voters-election.ts'
 
 const APPROVAL: NumbersQuestion = {
   type: 'NonHomomorphic',

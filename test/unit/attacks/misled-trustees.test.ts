@@ -1,14 +1,14 @@
 /** What a quorum, a peer or an administrator can make an honest trustee do besides a second ceremony. */
 import { strict as assert } from 'node:assert'
-import { ok, refuse, utf8 } from '../../../base/index.ts'
 import { Count } from '../../../client/archive/count.ts'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
-import { type ArchivePart, arrivingParts, base58Digits } from '../../../election/index.ts'
-import { electionCeremony } from '../../../ledger/index.ts'
+import { ok, refuse, utf8 } from '../../../core/base/index.ts'
+import { type ArchivePart, arrivingParts, base58Digits } from '../../../core/election/index.ts'
+import { electionCeremony } from '../../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'
-import { archiveOf, viewOf } from '../../support/certified-peers.ts'
-import { createInlineVerifier } from '../../support/inline-verifier.ts'
+import { createManualClock } from '../../support/basics/manual-clock.ts'
+import { archiveOf, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aChain,
   aGenesis,
@@ -16,10 +16,10 @@ import {
   closeElection,
   keyOf,
   recordOf,
-} from '../../support/ledger-builders.ts'
-import { createManualClock } from '../../support/manual-clock.ts'
-import { ALL_TYPES } from '../../support/mixing-builders.ts'
-import { aNodeChain, type NodeChain } from '../../support/node-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
+import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
+import { aNodeChain, type NodeChain } from '../../support/node/node-chain.ts'
 import { heldBy } from '../../support/trustees/material.ts'
 import {
   aDraftOn,

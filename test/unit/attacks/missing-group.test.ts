@@ -3,10 +3,10 @@ import { strict as assert } from 'node:assert'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { createUuid } from '../../../election/index.ts'
-import type { Desk } from '../../../office/desk.ts'
-import { generateTickets } from '../../../office/voters/tickets.ts'
-import { seededRandom } from '../../support/ledger-builders.ts'
+import type { Desk } from '../../../apps/office/prompter.ts'
+import { generateTickets } from '../../../apps/office/voters/tickets.ts'
+import { createUuid } from '../../../core/election/index.ts'
+import { seededRandom } from '../../support/ledger/ledger-builders.ts'
 
 describe('letters for an election that lacks a group of its exchange', () => {
   it('are refused, because some voters would get none', async () => {

@@ -1,7 +1,7 @@
 /** An administrator who chooses the name of an election, which a registrar's e-mails repeat. */
 import { strict as assert } from 'node:assert'
-import { faultsOf, quotedName } from '../../../office/mail/text.ts'
-import { ELECTION as election, settingsOf, withMail } from '../../support/mail-desk.ts'
+import { faultsOf, quotedName } from '../../../apps/office/mail/text.ts'
+import { ELECTION as election, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
 
 describe('the name of an election', () => {
   it("does not put a voter's code into the administrator's web address", () =>

@@ -1,16 +1,17 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
 import { createReader } from '../../../client/connect.ts'
 import { readElection } from '../../../client/reads.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   buildBlock,
   electionCeremony,
   electionRecord,
   type Transaction,
   transactionId,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import { SILENT, sleep } from '../../../node/index.ts'
-import { aHub, aPeer, startPeer, viewOf } from '../../support/certified-peers.ts'
+import { createManualClock } from '../../support/basics/manual-clock.ts'
+import { aHub, aPeer, startPeer, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aDraft,
   anOpenElection,
@@ -19,10 +20,9 @@ import {
   inputsOf,
   keyOf,
   signed,
-} from '../../support/ledger-builders.ts'
-import { createManualClock } from '../../support/manual-clock.ts'
-import { createMemoryHub } from '../../support/memory-hub.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { createMemoryHub } from '../../support/network/memory-hub.ts'
 import { startAloneOn } from '../../support/trustees/alone.ts'
 import { heldBy, trusteeNamed } from '../../support/trustees/material.ts'
 

@@ -1,7 +1,7 @@
 /** A stranger who asks a node's pages just before an act is final. The server is local. */
 import assert from 'node:assert/strict'
-import { listen } from '../../../web/listener.ts'
-import { Questions } from '../../../web/questions.ts'
+import { listen } from '../../../node/web/listener.ts'
+import { Questions } from '../../../node/web/questions.ts'
 
 describe('a stranger who asks for the acts of an election', () => {
   it('cannot make the next visitor get the older list', async () => {

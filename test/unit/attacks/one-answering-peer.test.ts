@@ -1,11 +1,19 @@
 import { strict as assert } from 'node:assert'
-import { equalBytes, unwrap } from '../../../base/index.ts'
 import { createReader } from '../../../client/connect.ts'
 import { type Client, clientOf } from '../../../client/index.ts'
-import { ballotId, readArchive, writeArchive } from '../../../election/index.ts'
-import { encodeTransaction } from '../../../ledger/index.ts'
+import { equalBytes, unwrap } from '../../../core/base/index.ts'
+import { ballotId, readArchive, writeArchive } from '../../../core/election/index.ts'
+import { encodeTransaction } from '../../../core/ledger/index.ts'
 import { sleep } from '../../../node/index.ts'
-import { aHub, aPeer, archiveOf, electionAnswer, type Lies, viewOf } from '../../support/certified-peers.ts'
+import { createManualClock } from '../../support/basics/manual-clock.ts'
+import {
+  aHub,
+  aPeer,
+  archiveOf,
+  electionAnswer,
+  type Lies,
+  viewOf,
+} from '../../support/client/certified-peers.ts'
 import {
   aBallot,
   aChain,
@@ -16,10 +24,9 @@ import {
   cast,
   closeElection,
   extend,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
 import { aClientOf } from '../../support/liars/scene.ts'
-import { createManualClock } from '../../support/manual-clock.ts'
-import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/voters-election.ts'
 
 /** A closed election. The first voter cast four ballots, and then voted on paper. */
 function aClosedElection() {

@@ -5,12 +5,12 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { createConnection } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { openWayBack } from '../../../cli/credentials/way-back.ts'
-import { startDesk } from '../../../desk/server.ts'
-import { startServer } from '../../../enrolment/server.ts'
+import { openWayBack } from '../../../apps/cli/credentials/redirect-server.ts'
+import { startDesk } from '../../../apps/desk/server.ts'
+import { startServer } from '../../../apps/enrolment/server.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
 import { startHttpServer } from '../../../node/http/server.ts'
-import { listen } from '../../../web/listener.ts'
+import { listen } from '../../../node/web/listener.ts'
 
 interface Running {
   readonly port: number

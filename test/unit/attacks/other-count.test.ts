@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aRankedArchive } from '../../support/counting/ranked-archive.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
 import { runCommand } from '../cli/command-line.ts'
 
 function winnerOf(extra: object, rows: readonly (readonly number[])[]): Promise<string | undefined> {

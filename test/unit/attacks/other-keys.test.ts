@@ -1,11 +1,11 @@
-import '../../../network/older-engines.ts'
+import '../../../network/patches/older-engines.ts'
 import { strict as assert } from 'node:assert'
 import { noise } from '@chainsafe/libp2p-noise'
 import { yamux } from '@chainsafe/libp2p-yamux'
 import { generateKeyPair } from '@libp2p/crypto/keys'
 import { tcp } from '@libp2p/tcp'
 import { createLibp2p } from 'libp2p'
-import { createNode } from '../../../network/libp2p-node.ts'
+import { createNode } from '../../../network/hosts/libp2p-node.ts'
 
 const listen = ['/ip4/127.0.0.1/tcp/0']
 

@@ -1,10 +1,10 @@
 /** A draft must have the parties that its file names. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
-import { readDraft } from '../../../office/drafts/draft-file.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { aDraft, aGenesis, aTrustee, keyOf } from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+import { readDraft } from '../../../apps/office/drafts/draft-file.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { aDraft, aGenesis, aTrustee, keyOf } from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const FILE = {
   name: 'Pool',

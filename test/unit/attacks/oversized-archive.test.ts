@@ -1,18 +1,18 @@
 /** A peer gives a trustee an archive with an invented ballot that is larger than any compact form may be. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap, utf8 } from '../../../base/index.ts'
 import { Count } from '../../../client/archive/count.ts'
-import { sha256 } from '../../../crypto/index.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
 import {
   type ArchivePart,
   anyBallotJson,
   type Ballot,
   nextEvent,
   readArchive,
-} from '../../../election/index.ts'
-import { electionCeremony } from '../../../ledger/index.ts'
-import { archiveOf, viewOf } from '../../support/certified-peers.ts'
-import { aChain, anOpenElection, closeElection, recordOf } from '../../support/ledger-builders.ts'
+} from '../../../core/election/index.ts'
+import { electionCeremony } from '../../../core/ledger/index.ts'
+import { archiveOf, viewOf } from '../../support/client/certified-peers.ts'
+import { aChain, anOpenElection, closeElection, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 function anOversizedBallot(uuid: string): string {
   const zero = new Uint8Array(32)

@@ -1,14 +1,14 @@
 /** Other registrars name the same tickets while a registrar's list waits in the pool. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   anExchangedElection,
   ELECTION,
   nameTickets,
   openElection,
   ticketOf,
-} from '../../support/ticket-builders.ts'
+} from '../../support/ledger/ticket-builders.ts'
 
 /** Runs the command. The peers take its list and drop it. Returns all that it prints. */
 async function aDroppedList(isOvertaken: boolean): Promise<string> {

@@ -1,15 +1,15 @@
 /** A quorum of validators takes the seats of trustees with its own keys, and makes all shuffles of a ranking (T24). */
 import { strict as assert } from 'node:assert'
-import { ok } from '../../../base/index.ts'
-import { createShuffle, encodeShuffle } from '../../../election/any/index.ts'
-import { sealed, withRecord } from '../../../ledger/election-state.ts'
-import { electionOf, rowsToShuffle, signTransaction, splitMixing } from '../../../ledger/index.ts'
-import { findElection, withElection } from '../../../ledger/state.ts'
+import { ok } from '../../../core/base/index.ts'
+import { createShuffle, encodeShuffle } from '../../../core/election/any/index.ts'
+import { electionOf, rowsToShuffle, signTransaction, splitMixing } from '../../../core/ledger/index.ts'
+import { sealed, withRecord } from '../../../core/ledger/state/election-state.ts'
+import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import { trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'
-import * as b from '../../support/ledger-builders.ts'
-import { ALL_TYPES, anAnyBallot } from '../../support/mixing-builders.ts'
-import { aNodeChain, type NodeChain } from '../../support/node-chain.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
+import { ALL_TYPES, anAnyBallot } from '../../support/ledger/mixing-builders.ts'
+import { aNodeChain, type NodeChain } from '../../support/node/node-chain.ts'
 import { heldBy, seedOf } from '../../support/trustees/material.ts'
 import {
   aDraftOn,

@@ -1,20 +1,20 @@
 /** One enrolment desk fills its file, so that the other registrars cannot make the roll in time. */
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
-import { toHex, unwrap, utf8 } from '../../../base/index.ts'
-import type { Entry } from '../../../client/index.ts'
-import { fingerprintOf, readHead } from '../../../enrolment/evidence.ts'
+import { fingerprintOf, readHead } from '../../../apps/enrolment/evidence.ts'
 import {
   LONE_FILE_TRIES_MAX,
   MALFORMED_LINES_MAX,
   PERSON_ENTRIES_MAX,
   STRANGERS_MAX,
-} from '../../../enrolment/limits.ts'
-import { mergeEvidence, verifyEvidence } from '../../../enrolment/merge.ts'
+} from '../../../apps/enrolment/limits.ts'
+import { mergeEvidence, verifyEvidence } from '../../../apps/enrolment/merge.ts'
+import { readVoterList } from '../../../apps/office/index.ts'
+import type { Entry } from '../../../client/index.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { readVoterList } from '../../../office/index.ts'
-import { anEnrolment, DESKS, type TestEnrolment } from '../../support/merged-desks.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { anEnrolment, DESKS, type TestEnrolment } from '../../support/enrolment/merged-desks.ts'
 
 const VOTERS = unwrap(readVoterList(utf8('name,email\nAda,ada@x.example\nEve,eve@x.example\n')))
 

@@ -2,21 +2,21 @@ import assert from 'node:assert/strict'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { toHex, unwrap } from '../../../base/index.ts'
+import { enrolmentLine, readEnrolments } from '../../../apps/office/voters/enrolments-file.ts'
+import { readPaperVoters } from '../../../apps/office/voters/paper-voters.ts'
+import { readRegister } from '../../../apps/office/voters/register.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   compareCredentials,
   createCredential,
   createEnrolment,
   publicCredential,
   publicCredentialsJson,
-} from '../../../election/index.ts'
-import { enrolmentLine, readEnrolments } from '../../../office/voters/enrolments-file.ts'
-import { readPaperVoters } from '../../../office/voters/paper-voters.ts'
-import { readRegister } from '../../../office/voters/register.ts'
-import { atADesk } from '../../support/desk.ts'
-import { anOpenElection, aRoll, keyOf, secretOf, seededRandom } from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
-import { anXlsx } from '../../support/workbooks.ts'
+} from '../../../core/election/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { atADesk } from '../../support/desk/desk.ts'
+import { anOpenElection, aRoll, keyOf, secretOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
+import { anXlsx } from '../../support/office/workbooks.ts'
 
 const UUID = 'WnyhTPYF4WmyKH'
 const NAMES = ['Ada', 'Ben', 'Jina', 'Soma']

@@ -2,11 +2,11 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { stateOf } from '../../../desk/afterwards/journal.ts'
-import { agreedTotals, type PaperTotals } from '../../../ledger/index.ts'
+import { stateOf } from '../../../apps/desk/afterwards/journal.ts'
+import { agreedTotals, type PaperTotals } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
-import * as b from '../../support/ledger-builders.ts'
+import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
 import { runCommand } from '../cli/command-line.ts'
 
 const YES: PaperTotals = { ballots: 1, counts: [[1n, 0n]] }

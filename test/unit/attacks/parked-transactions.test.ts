@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { REPUBLISH_AFTER_MS } from '../../../node/limits.ts'
 import { OwnTransactions } from '../../../node/peers/own-transactions.ts'
-import { aNodeChain, ballotOn, openElectionOn } from '../../support/node-chain.ts'
+import { aNodeChain, ballotOn, openElectionOn } from '../../support/node/node-chain.ts'
 
 /** A pool, a ballot for it, and the messages that its node gossips. */
 async function aScene() {

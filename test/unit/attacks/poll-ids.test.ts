@@ -1,17 +1,24 @@
 /** The id of a poll can be computed in advance, and an ordinary election can have it as its uuid. */
 import { strict as assert } from 'node:assert'
-import { membersAmong } from '../../../desk/elections/members.ts'
-import type { Town } from '../../../desk/network/town.ts'
+import { membersAmong } from '../../../apps/desk/elections/members.ts'
+import type { Town } from '../../../apps/desk/network/network-cache.ts'
+import { entriesOf } from '../../../apps/pages/results/list.ts'
 import {
   checkTransaction,
   type ElectionSummary,
   pollDrafts,
   type Transaction,
-} from '../../../ledger/index.ts'
-import { entriesOf } from '../../../pages/results/list.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { aDraft, extend, keyOf, recordOf, signed, type TestChain } from '../../support/ledger-builders.ts'
-import { aChainOfVersion3, aNewestChain } from '../../support/newest-chain.ts'
+} from '../../../core/ledger/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import {
+  aDraft,
+  extend,
+  keyOf,
+  recordOf,
+  signed,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
+import { aChainOfVersion3, aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 /** The drafts of a poll in North and South, and of the election Budget with the same id. */
 function rivals({ networkId }: TestChain): { id: string; drafts: Record<string, Transaction> } {

@@ -1,10 +1,10 @@
 /** What the pool does by itself about final transactions that come again, and about voters who cast too often. */
 import { strict as assert } from 'node:assert'
-import { electionRecord, encodeTransaction, type Transaction } from '../../../ledger/index.ts'
-import { aDraft, aGenesis, aPreparation, aRoll, GENESIS_TIME } from '../../support/ledger-builders.ts'
-import { aNodeChain, ballotOn, type NodeChain } from '../../support/node-chain.ts'
-import { aNodeNetwork, type NodeNetwork } from '../../support/node-network.ts'
-import { throughOlderNode } from '../../support/older-node.ts'
+import { electionRecord, encodeTransaction, type Transaction } from '../../../core/ledger/index.ts'
+import { aDraft, aGenesis, aPreparation, aRoll, GENESIS_TIME } from '../../support/ledger/ledger-builders.ts'
+import { aNodeChain, ballotOn, type NodeChain } from '../../support/node/node-chain.ts'
+import { aNodeNetwork, type NodeNetwork } from '../../support/node/node-network.ts'
+import { throughOlderNode } from '../../support/node/older-node.ts'
 
 const MINUTE_MS = 60_000
 const BALLOTS_PER_MINUTE = 6

@@ -1,11 +1,11 @@
 /** One party tries to use up the space in the pool that belongs to another. */
 import { strict as assert } from 'node:assert'
-import { createUuid } from '../../../election/index.ts'
-import { encodeTransaction, type Transaction } from '../../../ledger/index.ts'
+import { createUuid } from '../../../core/election/index.ts'
+import { encodeTransaction, type Transaction } from '../../../core/ledger/index.ts'
 import { MAX_POOL_PER_SLOT } from '../../../node/limits.ts'
-import { aCeremonyRun } from '../../support/ceremony-builders.ts'
-import { evidenceAgainst } from '../../support/evidence-builders.ts'
-import { aMotion } from '../../support/governance-builders.ts'
+import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
+import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
+import { aMotion } from '../../support/ledger/governance-builders.ts'
 import {
   aDraft,
   aPreparation,
@@ -13,14 +13,14 @@ import {
   GENESIS_TIME,
   seededRandom,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 import {
   aNodeChain,
   ballotOn,
   type NodeChain,
   openElectionOn,
   openElectionsOn,
-} from '../../support/node-chain.ts'
+} from '../../support/node/node-chain.ts'
 
 /** Returns a transaction with the same names and a signature that a stranger made up. */
 function forged(transaction: Transaction, number: number): Transaction {

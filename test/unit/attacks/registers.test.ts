@@ -2,12 +2,12 @@
 import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
-import { PLACES } from '../../../desk/afterwards/places.ts'
-import { compareCredentials, publicCredential, publicCredentialsJson } from '../../../election/index.ts'
+import { PLACES } from '../../../apps/desk/afterwards/places.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { compareCredentials, publicCredential, publicCredentialsJson } from '../../../core/election/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
-import * as b from '../../support/ledger-builders.ts'
+import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../cli/command-line.ts'
 
 const SECOND = { registrar: 'registrar 2', protocolVersion: 3 }

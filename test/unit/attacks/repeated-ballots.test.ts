@@ -1,14 +1,15 @@
 /** Voters who vote again and again must not keep other voters of the same election out of the pool and the blocks. */
 import { strict as assert } from 'node:assert'
-import { publicCredential } from '../../../election/index.ts'
+import { publicCredential } from '../../../core/election/index.ts'
 import {
   choiceElectionOf,
   type Decoded,
   electionRecord,
   identified,
   NEWEST_VERSION,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import type { PoolOptions } from '../../../node/pool/pool.ts'
+import { quickBallots } from '../../support/election/quick-ballots.ts'
 import {
   aDraft,
   aGenesis,
@@ -18,9 +19,8 @@ import {
   GENESIS_TIME,
   secretOf,
   seededRandom,
-} from '../../support/ledger-builders.ts'
-import { aNodeChain, type NodeChain } from '../../support/node-chain.ts'
-import { quickBallots } from '../../support/quick-ballots.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aNodeChain, type NodeChain } from '../../support/node/node-chain.ts'
 
 const MINUTE_MS = 60_000
 const CROWD: readonly number[] = [0, 1, 2, 3, 4, 5]

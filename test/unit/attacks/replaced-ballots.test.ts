@@ -1,14 +1,20 @@
 /** A voter votes again and again, and a trustee without a validator has to take each replaced ballot out of the sum. */
 import { strict as assert } from 'node:assert'
-import { ok, refuse, toHex, unwrap } from '../../../base/index.ts'
 import { createRecount, type TallyCheck } from '../../../client/index.ts'
-import { ballotId } from '../../../election/index.ts'
-import { electionCeremony, encodeTransaction } from '../../../ledger/index.ts'
+import { ok, refuse, toHex, unwrap } from '../../../core/base/index.ts'
+import { ballotId } from '../../../core/election/index.ts'
+import { electionCeremony, encodeTransaction } from '../../../core/ledger/index.ts'
 import { decodeIds } from '../../../network/index.ts'
-import { archiveOf, viewOf } from '../../support/certified-peers.ts'
-import { anOpenElection, cast, closeElection, extend, recordOf } from '../../support/ledger-builders.ts'
-import { ALL_TYPES, anAnyBallot } from '../../support/mixing-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+import { archiveOf, viewOf } from '../../support/client/certified-peers.ts'
+import {
+  anOpenElection,
+  cast,
+  closeElection,
+  extend,
+  recordOf,
+} from '../../support/ledger/ledger-builders.ts'
+import { ALL_TYPES, anAnyBallot } from '../../support/ledger/mixing-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 /** Recounts 5 ballots of one voter. `serve` answers a batch; `fails` is asked at each single read. */
 async function recount(

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { neededBallots } from '../../../ledger/index.ts'
-import { aNodeChain, ballotOn, openElectionOn } from '../../support/node-chain.ts'
+import { neededBallots } from '../../../core/ledger/index.ts'
+import { aNodeChain, ballotOn, openElectionOn } from '../../support/node/node-chain.ts'
 
 describe('a proposer that fills its block with ballots from the board', () => {
   it('makes no validator read stored blocks, as a second vote does', async () => {

@@ -1,9 +1,9 @@
 /** A few hosts fill what the visitors of the web pages share. */
 import { strict as assert } from 'node:assert'
-import { createApi } from '../../../web/api/addresses.ts'
-import { ApiError } from '../../../web/api/reading.ts'
-import { MAX_HELD_BYTES, MAX_HELD_HOST_BYTES } from '../../../web/limits.ts'
-import { Line, Room } from '../../../web/line.ts'
+import { createApi } from '../../../node/web/api/addresses.ts'
+import { ApiError } from '../../../node/web/api/reading.ts'
+import { MAX_HELD_BYTES, MAX_HELD_HOST_BYTES } from '../../../node/web/limits.ts'
+import { Line, Room } from '../../../node/web/request-queue.ts'
 
 describe('a few hosts that fill the web server', () => {
   it('lose their newest unfinished upload to the ballot of a further host', () => {

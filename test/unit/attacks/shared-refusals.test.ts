@@ -1,8 +1,8 @@
 /** The pages give one answer to all visitors who ask the same within a second. */
 import { strict as assert } from 'node:assert'
 import { NetworkError } from '../../../network/index.ts'
-import { listen } from '../../../web/listener.ts'
-import { Questions } from '../../../web/questions.ts'
+import { listen } from '../../../node/web/listener.ts'
+import { Questions } from '../../../node/web/questions.ts'
 
 describe('a stranger who asks the pages for a block just before it is final', () => {
   it('leaves no refusal for the voters who ask afterwards', async () => {

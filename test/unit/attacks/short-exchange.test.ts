@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { atADesk } from '../../support/desk.ts'
-import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../../support/exchanges.ts'
-import { recordOf } from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { atADesk } from '../../support/desk/desk.ts'
+import {
+  draftExchanges,
+  exchangingVoters,
+  holdExchange,
+  openExchange,
+} from '../../support/ledger/exchanges.ts'
+import { recordOf } from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 describe('an exchange that was open for seconds', () => {
   it('makes registrars confirm that they sign without the voters who missed it', async () => {

@@ -1,6 +1,6 @@
 /** A registrar leaves one voter out of a list, so that this voter's ticket is opened alone. */
 import { strict as assert } from 'node:assert'
-import { extend, recordOf } from '../../support/ledger-builders.ts'
+import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 import {
   anExchangedElection,
   aTicketStrike,
@@ -8,7 +8,7 @@ import {
   openBatches,
   openElection,
   openTickets,
-} from '../../support/ticket-builders.ts'
+} from '../../support/ledger/ticket-builders.ts'
 
 /** The sizes of the batches before and after the closing. */
 function batchSizes(voters: number, version: number): readonly (readonly number[])[] {

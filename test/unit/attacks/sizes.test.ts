@@ -2,15 +2,15 @@
 import assert from 'node:assert/strict'
 import { zipSync } from 'fflate'
 import * as z from 'zod'
-import { normalised, utf8 } from '../../../base/index.ts'
+import { listOf, recordOf } from '../../../apps/office/long-lists.ts'
+import { headingKey } from '../../../apps/office/reading/headings.ts'
+import { readTextBytes } from '../../../apps/office/reading/text.ts'
+import { readWorkbook } from '../../../apps/office/reading/workbook.ts'
+import { readHolders } from '../../../apps/office/voters/credentials-file.ts'
+import { nameKey } from '../../../apps/office/voters/names.ts'
+import { isDated, isTotal } from '../../../apps/office/voters/notes.ts'
+import { normalised, utf8 } from '../../../core/base/index.ts'
 import { framesIn } from '../../../network/http/frames.ts'
-import { listOf, recordOf } from '../../../office/long-lists.ts'
-import { headingKey } from '../../../office/reading/headings.ts'
-import { readTextBytes } from '../../../office/reading/text.ts'
-import { readWorkbook } from '../../../office/reading/workbook.ts'
-import { readHolders } from '../../../office/voters/credentials-file.ts'
-import { nameKey } from '../../../office/voters/names.ts'
-import { isDated, isTotal } from '../../../office/voters/notes.ts'
 
 function odsOf(sheets: number, rows: number, cells: string): ReturnType<typeof readWorkbook> {
   const sheet = `<table><table-row table:number-rows-repeated="${rows}">${cells}</table-row></table>`

@@ -1,9 +1,9 @@
 /** A trustee answers late in the key ceremony of an exchange, so that voters have no time to enrol. */
 import { strict as assert } from 'node:assert'
-import { exchangeQuestion, exchangeUuid } from '../../../election/any/index.ts'
-import { countedMs } from '../../../ledger/ceremony-time.ts'
-import { type ElectionDraft, electionCeremony, type Transaction } from '../../../ledger/index.ts'
-import { aCeremonyRun } from '../../support/ceremony-builders.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
+import { countedMs } from '../../../core/ledger/ceremony/ceremony-time.ts'
+import { type ElectionDraft, electionCeremony, type Transaction } from '../../../core/ledger/index.ts'
+import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
 import {
   aDraft,
   aPreparation,
@@ -12,8 +12,8 @@ import {
   recordOf,
   type TestChain,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
-import { aChainOfVersion3, aNewestChain } from '../../support/newest-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aChainOfVersion3, aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const HOUR_MS = 3_600_000
 /** From the draft to the opening of the first exchange. */

@@ -1,15 +1,15 @@
 /** A peer that cuts its bytes into tiny pieces, or sends frames that carry nothing. Both nodes are local. */
-import '../../../network/older-engines.ts'
+import '../../../network/patches/older-engines.ts'
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import type { Connection, MessageStream, Stream } from '@libp2p/interface'
 import { tcp } from '@libp2p/tcp'
 import { decode, encode } from 'it-length-prefixed'
 import { Uint8ArrayList } from 'uint8arraylist'
-import { createNode, type Node, pingProtocol } from '../../../network/libp2p-node.ts'
+import { createNode, type Node, pingProtocol } from '../../../network/hosts/libp2p-node.ts'
 import { STREAM_WINDOW_BYTES } from '../../../network/limits.ts'
-import { bytesOf } from '../../../network/stream-bytes.ts'
-import { limitedWebSockets } from '../../../network/web-sockets.ts'
+import { limitedWebSockets } from '../../../network/patches/web-sockets.ts'
+import { bytesOf } from '../../../network/requests/stream-bytes.ts'
 import { eventually } from '../../contract/transport-suite.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(7)

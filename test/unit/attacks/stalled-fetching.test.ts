@@ -1,9 +1,9 @@
 /** One faulty validator of four decides which node gets a final block, and leaves requests for blocks open. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
 import type { Message, Signed, Statement } from '../../../consensus/index.ts'
 import { decodeMessage, encodeCertificate, encodeMessage, statementBytes } from '../../../consensus/index.ts'
-import { buildWholeBlock, encodeReferring, type WholeBlock } from '../../../ledger/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { buildWholeBlock, encodeReferring, type WholeBlock } from '../../../core/ledger/index.ts'
 import {
   decodeBlocksRequest,
   decodeEnvelope,
@@ -13,9 +13,9 @@ import {
 } from '../../../network/index.ts'
 import { SILENT, sleep } from '../../../node/index.ts'
 import { BLOCKS_TIMEOUT_MS, START_WAIT_MS } from '../../../node/limits.ts'
-import { aDraft, aPreparation, aRoll, signAs } from '../../support/ledger-builders.ts'
-import type { MemoryTransport } from '../../support/memory-transport.ts'
-import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../../support/node-network.ts'
+import { aDraft, aPreparation, aRoll, signAs } from '../../support/ledger/ledger-builders.ts'
+import type { MemoryTransport } from '../../support/network/memory-transport.ts'
+import { aNodeNetwork, leastHeight, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'
 
 const HONEST = [0, 1, 2]
 const FAULTY = 3

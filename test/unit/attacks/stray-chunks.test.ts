@@ -1,9 +1,9 @@
 /** A registrar leaves a stray chunk under the hash of the roll that is accepted later. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { splitRoll, withStep } from '../../../ledger/index.ts'
-import type { Stepped } from '../../../ledger/steps.ts'
-import { atADesk } from '../../support/desk.ts'
+import { splitRoll, withStep } from '../../../core/ledger/index.ts'
+import type { Stepped } from '../../../core/ledger/transactions/steps.ts'
+import { atADesk } from '../../support/desk/desk.ts'
 import {
   aDraft,
   aPreparation,
@@ -12,7 +12,7 @@ import {
   keyOf,
   recordOf,
   signed,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 import { runCommand } from '../cli/command-line.ts'
 
 const HONEST = ['registrar 1', 'registrar 2']

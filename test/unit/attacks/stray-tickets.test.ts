@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
-import { compareCredentials, publicCredential, publicCredentialsJson } from '../../../election/index.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { draftExchanges, exchangingVoters } from '../../support/exchanges.ts'
-import { aTicketChain } from '../../support/ticket-builders.ts'
+import { compareCredentials, publicCredential, publicCredentialsJson } from '../../../core/election/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { draftExchanges, exchangingVoters } from '../../support/ledger/exchanges.ts'
+import { aTicketChain } from '../../support/ledger/ticket-builders.ts'
 
 describe('a ticket on the roll of another group', () => {
   it('is refused also with --despite-exchange', async () => {

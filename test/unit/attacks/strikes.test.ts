@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { chmod, mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fromHex, toHex } from '../../../base/index.ts'
+import { fromHex, toHex } from '../../../core/base/index.ts'
 import {
   compareCredentials,
   createCredential,
@@ -11,11 +11,11 @@ import {
   paperCodeText,
   publicCredential,
   publicCredentialsJson,
-} from '../../../election/index.ts'
-import { splitStrikes } from '../../../ledger/index.ts'
+} from '../../../core/election/index.ts'
+import { splitStrikes } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
-import * as b from '../../support/ledger-builders.ts'
+import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../cli/command-line.ts'
 
 const SECOND = { registrar: 'registrar 2', protocolVersion: 4 }

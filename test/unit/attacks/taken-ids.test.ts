@@ -1,8 +1,11 @@
 /** Another administrator sees a draft on its way, and gets a draft of its own with the same uuid into a block first. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
-import { membersAmong } from '../../../desk/elections/members.ts'
-import type { Town } from '../../../desk/network/town.ts'
+import { membersAmong } from '../../../apps/desk/elections/members.ts'
+import type { Town } from '../../../apps/desk/network/network-cache.ts'
+import { entriesOf } from '../../../apps/pages/results/list.ts'
+import type { Network } from '../../../apps/pages/results/network.ts'
+import { observe } from '../../../apps/pages/results/observing.ts'
+import { toHex } from '../../../core/base/index.ts'
 import {
   type ElectionSummary,
   electorateUuid,
@@ -10,15 +13,19 @@ import {
   NEWEST_VERSION,
   pollIdIn,
   type Transaction,
-} from '../../../ledger/index.ts'
-import { entriesOf } from '../../../pages/results/list.ts'
-import type { Network } from '../../../pages/results/network.ts'
-import { observe } from '../../../pages/results/observing.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { atADesk, type Browser, PASSPHRASE } from '../../support/desk.ts'
-import { aDraftAtTheDesk, WRITTEN } from '../../support/desk-drafts.ts'
-import { aDraft, aTrustee, extend, keyOf, signed, type TestChain } from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+} from '../../../core/ledger/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import {
+  aDraft,
+  aTrustee,
+  extend,
+  keyOf,
+  signed,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const DRAFT = `name: Pool
 questions: [{ question: "Rebuild?", answers: ["Yes", "No"], min: 1, max: 1 }]

@@ -1,12 +1,12 @@
 /** An administrator puts line breaks into all texts of an election, and chooses the order for ties. */
 
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
 import { PLAIN_ENGLISH, tieRules } from '../../../client/counting/index.ts'
-import { methodExtra } from '../../../election/any/index.ts'
-import type { CountSettings, Method } from '../../../election/counting/index.ts'
-import { type AnyQuestion, createCredential } from '../../../election/index.ts'
-import { type ChainCommands, withChainCommands } from '../../support/chain-commands.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { methodExtra } from '../../../core/election/any/index.ts'
+import type { CountSettings, Method } from '../../../core/election/counting/index.ts'
+import { type AnyQuestion, createCredential } from '../../../core/election/index.ts'
+import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   aChain,
   aDraft,
@@ -19,8 +19,13 @@ import {
   extend,
   seededRandom,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
-import { aLongDecryption, anAnyBallot, aShuffle, WITH_ALL_QUESTIONS } from '../../support/mixing-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import {
+  aLongDecryption,
+  anAnyBallot,
+  aShuffle,
+  WITH_ALL_QUESTIONS,
+} from '../../support/ledger/mixing-builders.ts'
 import { aPerson, type CommandRun } from '../cli/command-line.ts'
 
 const forged = (text: string): string => `${text}\nFORGED${' '.repeat(60)}FORGED`

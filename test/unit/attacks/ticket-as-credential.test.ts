@@ -2,26 +2,26 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
-import { checkLines } from '../../../desk/polling/checked.ts'
-import { hasNamelessCodes } from '../../../desk/polling/paper-codes.ts'
-import { ticked } from '../../../desk/polling/paper-file.ts'
-import { TEXTS } from '../../../desk/texts/en.ts'
-import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../election/any/index.ts'
-import { encodeProof } from '../../../election/compact.ts'
+import { checkLines } from '../../../apps/desk/polling/checked.ts'
+import { hasNamelessCodes } from '../../../apps/desk/polling/paper-codes.ts'
+import { ticked } from '../../../apps/desk/polling/paper-file.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
+import { encodeProof } from '../../../core/election/compact.ts'
 import {
   compareCredentials,
   paperCodeText,
   publicCredential,
   publicCredentialsJson,
-} from '../../../election/index.ts'
-import { proveKnowledge } from '../../../election/schnorr.ts'
-import { type ElectionRecord, NEWEST_VERSION } from '../../../ledger/index.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { atADesk, PASSPHRASE } from '../../support/desk.ts'
-import * as builders from '../../support/ledger-builders.ts'
-import { aLongDecryption, aShuffle } from '../../support/mixing-builders.ts'
-import * as tickets from '../../support/ticket-builders.ts'
+} from '../../../core/election/index.ts'
+import { proveKnowledge } from '../../../core/election/schnorr.ts'
+import { type ElectionRecord, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
+import * as builders from '../../support/ledger/ledger-builders.ts'
+import { aLongDecryption, aShuffle } from '../../support/ledger/mixing-builders.ts'
+import * as tickets from '../../support/ledger/ticket-builders.ts'
 
 const { ELECTION } = tickets
 const BEN = 1

@@ -1,14 +1,14 @@
 /** Trustees let their turns to shuffle pass, so that the roll of an election comes too late. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
-import { accessFacts } from '../../../desk/draft/access.ts'
-import { TEXTS } from '../../../desk/texts/en.ts'
-import { type ElectionDraft, mixingTurnMs } from '../../../ledger/index.ts'
-import { exchangeWarnings } from '../../../office/drafts/exchange-drafts.ts'
-import type { ExchangeFields } from '../../../office/drafts/exchange-field.ts'
-import * as plans from '../../../office/drafts/exchange-plan.ts'
-import { DRAFT } from '../../support/desk-drafts.ts'
-import { aDraft, aGenesis, aTrustee } from '../../support/ledger-builders.ts'
+import { accessFacts } from '../../../apps/desk/draft/access.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { exchangeWarnings } from '../../../apps/office/drafts/exchange-drafts.ts'
+import type { ExchangeFields } from '../../../apps/office/drafts/exchange-field.ts'
+import * as plans from '../../../apps/office/drafts/exchange-plan.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { type ElectionDraft, mixingTurnMs } from '../../../core/ledger/index.ts'
+import { DRAFT } from '../../support/desk/desk-drafts.ts'
+import { aDraft, aGenesis, aTrustee } from '../../support/ledger/ledger-builders.ts'
 
 const MINUTE = 60_000
 const NOW = Date.UTC(2027, 4, 1, 8)

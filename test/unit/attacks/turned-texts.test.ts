@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { foreign } from '../../../pages/parts/element.ts'
-import { learn, speak, translationOf } from '../../../pages/parts/original.ts'
+import { foreign } from '../../../apps/pages/parts/element.ts'
+import { learn, speak, translationOf } from '../../../apps/pages/parts/original.ts'
 
 describe('an administrator that pushes an original out of sight with a long translation', () => {
   after(() => {

@@ -4,21 +4,27 @@ import { createHash } from 'node:crypto'
 import { appendFile, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { decodeJwt } from 'jose'
-import { toHex, unwrap, utf8 } from '../../../base/index.ts'
-import { sign } from '../../../crypto/index.ts'
-import type { ElectionVisit } from '../../../desk/elections/situation.ts'
-import { ElectionFolder } from '../../../desk/folder/election.ts'
-import { paperPeopleOf } from '../../../desk/polling/people.ts'
-import { exchangeIn } from '../../../election/any/index.ts'
-import { type Merged, mergeEvidence } from '../../../enrolment/merge.ts'
-import { electionCeremony, elections, preparedElection, splitRoll, withStep } from '../../../ledger/index.ts'
-import { readVoterList } from '../../../office/index.ts'
-import { atADesk, PASSPHRASE } from '../../support/desk.ts'
-import { aDraftAtTheDesk, WRITTEN } from '../../support/desk-drafts.ts'
-import { someEvidence } from '../../support/desk-evidence.ts'
-import { aDeskKey } from '../../support/enrolment-desk.ts'
-import * as ledger from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import type { ElectionVisit } from '../../../apps/desk/elections/situation.ts'
+import { ElectionFolder } from '../../../apps/desk/folder/election.ts'
+import { paperPeopleOf } from '../../../apps/desk/polling/people.ts'
+import { type Merged, mergeEvidence } from '../../../apps/enrolment/merge.ts'
+import { readVoterList } from '../../../apps/office/index.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
+import { sign } from '../../../core/crypto/index.ts'
+import { exchangeIn } from '../../../core/election/any/index.ts'
+import {
+  electionCeremony,
+  elections,
+  preparedElection,
+  splitRoll,
+  withStep,
+} from '../../../core/ledger/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { someEvidence } from '../../support/enrolment/desk-evidence.ts'
+import { aDeskKey } from '../../support/enrolment/enrolment-desk.ts'
+import * as ledger from '../../support/ledger/ledger-builders.ts'
 
 const LIST = 'Name;Email\nAda;ada@x.example\nBen;ben@x.example\nCy;cy@x.example\n'
 const [ADA, BEN, CY] = ['ada@x.example', 'ben@x.example', 'cy@x.example'] as const

@@ -1,18 +1,18 @@
 /** The maker of the tickets names the same people in several groups, or sends a second register for a signed roll. */
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync } from 'node:fs'
-import { toHex } from '../../../base/index.ts'
-import { compareCredentials, publicCredential, publicCredentialsJson } from '../../../election/index.ts'
-import { type ChainCommands, withChainCommands } from '../../support/chain-commands.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { compareCredentials, publicCredential, publicCredentialsJson } from '../../../core/election/index.ts'
+import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   castInExchange,
   decryptExchange,
   draftExchanges,
   exchangingVoters,
   holdExchange,
-} from '../../support/exchanges.ts'
-import { extend, recordOf } from '../../support/ledger-builders.ts'
-import { aTicketChain } from '../../support/ticket-builders.ts'
+} from '../../support/ledger/exchanges.ts'
+import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { aTicketChain } from '../../support/ledger/ticket-builders.ts'
 import type { CommandRun } from '../cli/command-line.ts'
 
 interface Groups extends ChainCommands {

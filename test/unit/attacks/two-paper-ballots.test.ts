@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
-import { exchangeUuid } from '../../../election/any/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { exchangeUuid } from '../../../core/election/any/index.ts'
 import {
   createCredential,
   createPaperCode,
@@ -11,9 +11,9 @@ import {
   paperCodeText,
   publicCredential,
   publicCredentialsJson,
-} from '../../../election/index.ts'
-import { atADesk, type Browser, type DeskScene } from '../../support/desk.ts'
-import { aRoll, extend, keyOf, seededRandom } from '../../support/ledger-builders.ts'
+} from '../../../core/election/index.ts'
+import { atADesk, type Browser, type DeskScene } from '../../support/desk/desk.ts'
+import { aRoll, extend, keyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import {
   aTicketStrike,
   ELECTION as election,
@@ -22,7 +22,7 @@ import {
   openElection,
   TWO_OF_THREE,
   ticketOf,
-} from '../../support/ticket-builders.ts'
+} from '../../support/ledger/ticket-builders.ts'
 
 const PEOPLE = ['Ada', 'Ben', 'Cy']
 const REGISTRARS = { registrars: ['registrar 1', 'registrar 2'].map(keyOf) }

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { request } from 'node:http'
 import { createConnection } from 'node:net'
-import { ENTRY_BYTES_MAX, ENTRY_VALUES_MAX, UNFINISHED_BYTES_MAX } from '../../../enrolment/limits.ts'
-import { startServer } from '../../../enrolment/server.ts'
+import { ENTRY_BYTES_MAX, ENTRY_VALUES_MAX, UNFINISHED_BYTES_MAX } from '../../../apps/enrolment/limits.ts'
+import { startServer } from '../../../apps/enrolment/server.ts'
 
 describe('a stranger who does not finish requests to a desk', () => {
   it('is refused when they fill their room, and small requests are still answered', async () => {

@@ -1,17 +1,17 @@
 /** The id of a poll covers neither descriptions nor registrars, and any administrator can use its uuids. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { toHex } from '../../../base/index.ts'
+import { gapsOf } from '../../../apps/desk/afterwards/poll-result.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import type { Format } from '../../../apps/pages/results/format.ts'
+import { pollScreen } from '../../../apps/pages/results/poll.ts'
+import { TEXTS as texts } from '../../../apps/pages/results/texts/en.ts'
 import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
 import { type CertifiedElection, certifiedGenesis } from '../../../client/index.ts'
-import { gapsOf } from '../../../desk/afterwards/poll-result.ts'
-import { TEXTS } from '../../../desk/texts/en.ts'
-import { publicCredentialsJson } from '../../../election/index.ts'
-import { checkTransaction, electorateUuid, pollDrafts, type Transaction } from '../../../ledger/index.ts'
-import type { Format } from '../../../pages/results/format.ts'
-import { pollScreen } from '../../../pages/results/poll.ts'
-import { TEXTS as texts } from '../../../pages/results/texts/en.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { publicCredentialsJson } from '../../../core/election/index.ts'
+import { checkTransaction, electorateUuid, pollDrafts, type Transaction } from '../../../core/ledger/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   aBallot,
   aDecryption,
@@ -25,9 +25,9 @@ import {
   recordOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
-import { aTalliedPoll } from '../../support/polls.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { aTalliedPoll } from '../../support/ledger/polls.ts'
 
 const WARNING = /may not mean the same in every electorate.*: South\./
 

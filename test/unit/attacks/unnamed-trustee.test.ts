@@ -1,13 +1,13 @@
 /** A trustee holds up the count by ignoring a batch of tickets. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
 import { missingNames, waitingText } from '../../../client/index.ts'
-import { electionCeremony } from '../../../ledger/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { electionCeremony } from '../../../core/ledger/index.ts'
 import { waitingElectionsOf } from '../../../node/diagnostics.ts'
-import { viewOf } from '../../support/certified-peers.ts'
-import * as b from '../../support/ledger-builders.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
+import * as t from '../../support/ledger/ticket-builders.ts'
 import { aClientOf } from '../../support/liars/scene.ts'
-import * as t from '../../support/ticket-builders.ts'
 
 const MALLORY = { name: 'Mallory', publicKey: b.keyOf('Mallory') }
 

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { type IncomingMessage, request } from 'node:http'
-import { listen } from '../../../web/listener.ts'
-import { Questions } from '../../../web/questions.ts'
+import { listen } from '../../../node/web/listener.ts'
+import { Questions } from '../../../node/web/questions.ts'
 
 describe('a stranger who does not read answers', () => {
   it('gets no more large ones until it leaves, and other hosts get theirs', async () => {

@@ -1,13 +1,13 @@
 /** A faulty proposer shows one validator a quorum of prepares for a block that it keeps from that validator. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
 import { encodeMessage, statementBytes } from '../../../consensus/index.ts'
-import { type Block, blockId } from '../../../ledger/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { type Block, blockId } from '../../../core/ledger/index.ts'
 import { encodeEnvelope } from '../../../network/index.ts'
 import { SILENT } from '../../../node/index.ts'
-import { aForgedBlock, aProposal } from '../../support/forged-blocks.ts'
-import { signAs } from '../../support/ledger-builders.ts'
-import { aNodeNetwork, leastHeight, nameOf } from '../../support/node-network.ts'
+import { aForgedBlock, aProposal } from '../../support/ledger/forged-blocks.ts'
+import { signAs } from '../../support/ledger/ledger-builders.ts'
+import { aNodeNetwork, leastHeight, nameOf } from '../../support/node/node-network.ts'
 
 /** The proposer of the first round of the first height. */
 const CHEAT = 1

@@ -1,7 +1,8 @@
 /** A draft does harm that people learn of only after they have signed, or never. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
-import { exchangeIn, exchangeUuid } from '../../../election/any/index.ts'
+import { exchangeDrafts } from '../../../apps/office/drafts/exchange-drafts.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { exchangeIn, exchangeUuid } from '../../../core/election/any/index.ts'
 import {
   type ElectionDraft,
   electionCeremony,
@@ -9,12 +10,11 @@ import {
   NEWEST_VERSION,
   preparedElection,
   type Transaction,
-} from '../../../ledger/index.ts'
-import { exchangeDrafts } from '../../../office/drafts/exchange-drafts.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { atADesk, type Browser, PASSPHRASE } from '../../support/desk.ts'
-import { aDraftAtTheDesk, WRITTEN } from '../../support/desk-drafts.ts'
-import { someEvidence } from '../../support/desk-evidence.ts'
+} from '../../../core/ledger/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { someEvidence } from '../../support/enrolment/desk-evidence.ts'
 import {
   aDraft,
   aPreparation,
@@ -25,8 +25,8 @@ import {
   recordOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const NETWORK = { protocolVersion: NEWEST_VERSION, administrators: 2, registrars: 3 }
 const inHours = (hours: number): number => Date.now() + hours * 3_600_000

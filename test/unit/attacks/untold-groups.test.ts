@@ -1,8 +1,8 @@
 /** An administrator keeps a group of voters out, and hopes that the registrars sign without noticing. */
 import { strict as assert } from 'node:assert'
-import { exchangeDrafts } from '../../../office/drafts/exchange-drafts.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { exchangingVoters, holdExchange, openExchange } from '../../support/exchanges.ts'
+import { exchangeDrafts } from '../../../apps/office/drafts/exchange-drafts.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { exchangingVoters, holdExchange, openExchange } from '../../support/ledger/exchanges.ts'
 import {
   aDraft,
   aPreparation,
@@ -11,8 +11,8 @@ import {
   GENESIS_TIME,
   recordOf,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
 
 const at = (seconds: number): number => GENESIS_TIME + 1000 * seconds
 

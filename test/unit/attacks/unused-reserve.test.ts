@@ -1,8 +1,8 @@
 /** The maker of codes prepares a second register, with other names, for an exchange that is not held. */
 import { strict as assert } from 'node:assert'
-import type { Exchange } from '../../../election/any/index.ts'
-import type { ElectionRecord } from '../../../ledger/index.ts'
-import { heldExchanges } from '../../../office/voters/fixed-registers.ts'
+import { heldExchanges } from '../../../apps/office/voters/fixed-registers.ts'
+import type { Exchange } from '../../../core/election/any/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
 
 function held(...phases: readonly ElectionRecord['phase'][]): readonly number[] {
   const exchanges = phases.map((phase, number) => ({

@@ -1,15 +1,15 @@
 /** What the sender of a ballot can make the threads of a node do, or say about other senders. */
 import { strict as assert } from 'node:assert'
-import { arithmetic } from '../../../crypto/index.ts'
-import { verifyAnyBallots } from '../../../election/index.ts'
+import { arithmetic } from '../../../core/crypto/index.ts'
+import { verifyAnyBallots } from '../../../core/election/index.ts'
 import { SILENT } from '../../../node/index.ts'
 import { ACCELERATED_BATCH_BYTES } from '../../../node/limits.ts'
 import { type Meter, NO_METER } from '../../../node/meter.ts'
 import type { BallotVerifier } from '../../../node/verifier/verifier.ts'
 import { createVerifierPool } from '../../../node/verifier/verifier-pool.ts'
-import { accelerated, anElectionNamed, ballotsOf, jobsOf } from '../../support/ballot-jobs.ts'
 import { aTalliedBoardOfAnyType } from '../../support/election/any-election.ts'
-import { threadProgram } from '../../support/thread-program.ts'
+import { accelerated, anElectionNamed, ballotsOf, jobsOf } from '../../support/node/ballot-jobs.ts'
+import { threadProgram } from '../../support/node/thread-program.ts'
 
 const program = await threadProgram('node/verifier/verifier-worker.ts')
 

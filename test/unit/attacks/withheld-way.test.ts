@@ -1,14 +1,14 @@
 /** A peer shows a true head, but no way to it from the genesis. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
 import { createReader } from '../../../client/connect.ts'
 import { prepareBallot } from '../../../client/voting/prepare.ts'
-import { validatorsAt } from '../../../ledger/index.ts'
-import { aHub, aPeer, certify, viewOf } from '../../support/certified-peers.ts'
-import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/governance-builders.ts'
-import { aDraft, aPreparation, extend, recordOf } from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
-import { CREDENTIALS, publicOf, VOTERS_UUID, YES } from '../../support/voters-election.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { validatorsAt } from '../../../core/ledger/index.ts'
+import { aHub, aPeer, certify, viewOf } from '../../support/client/certified-peers.ts'
+import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'
+import { aDraft, aPreparation, extend, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { CREDENTIALS, publicOf, VOTERS_UUID, YES } from '../../support/ledger/voters-election.ts'
 
 describe('a peer that withholds the way to its head', () => {
   it('fails a challenge, but not the preparation of the ballot', async () => {

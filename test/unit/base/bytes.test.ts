@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { writtenBase64 } from '../../../base/bytes.ts'
+import { writtenBase64 } from '../../../core/base/bytes.ts'
 import {
   compareBytes,
   concat,
@@ -9,7 +9,7 @@ import {
   fromHex,
   toBase64,
   toHex,
-} from '../../../base/index.ts'
+} from '../../../core/base/index.ts'
 
 describe('texts of bytes', () => {
   const samples = Array.from({ length: 70 }, (_, length) =>

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { lazily } from '../../../base/index.ts'
+import { lazily } from '../../../core/base/index.ts'
 
 const withSides = lazily<{ readonly left: number; readonly right: number }>('left', 'right')
 

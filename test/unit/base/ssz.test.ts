@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { AssertionFailure, toHex, unwrap } from '../../../base/index.ts'
+import { AssertionFailure, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   BYTES32,
   bytesUpTo,
@@ -14,7 +14,7 @@ import {
   type Schema,
   textUpTo,
   UINT16,
-} from '../../../base/ssz/index.ts'
+} from '../../../core/base/ssz/index.ts'
 
 interface Guest {
   readonly name: string

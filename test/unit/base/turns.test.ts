@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { Turns } from '../../../base/turns.ts'
+import { Turns } from '../../../core/base/turns.ts'
 
 describe('turns', () => {
   it('carry work out one after the other, in the order it came', async () => {

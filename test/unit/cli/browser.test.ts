@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { desktopOpener } from '../../../cli/browser.ts'
+import { desktopOpener } from '../../../apps/cli/browser.ts'
 
 describe('a command with --open', () => {
   it('opens the browser if there is a desktop, and not on a server or over SSH', () => {

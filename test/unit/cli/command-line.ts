@@ -1,6 +1,6 @@
 /** Runs a command line in this process, with its streams in memory. */
-import type { Terminal } from '../../../cli/context.ts'
-import { runCommandLine } from '../../../cli/run.ts'
+import type { Terminal } from '../../../apps/cli/context.ts'
+import { runCommandLine } from '../../../apps/cli/run.ts'
 import { MIN_SCRYPT_N } from '../../../node/limits.ts'
 import { assertFields } from '../../promises/json-fields.ts'
 

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { appendFileSync, chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { SETTING_NAMES } from '../../../node/home/settings.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from './command-line.ts'
 
 interface Checked {

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, type CommandRun, runCommand } from './command-line.ts'
 
 const BOARD = 'Ann,Bob,Cy\n1,2,3\n1,,2\n2,1,\n3,1,2\n,2,1\n1,1,2\n'

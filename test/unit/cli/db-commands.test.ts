@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { subjectOf } from '../../../ledger/index.ts'
+import { subjectOf } from '../../../core/ledger/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
-import { aStoredHome } from '../../support/stored-home.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aStoredHome } from '../../support/storage/stored-home.ts'
 import { runCommand } from './command-line.ts'
 
 type Report = Readonly<Record<string, unknown>>

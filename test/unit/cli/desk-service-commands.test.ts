@@ -1,7 +1,7 @@
 /** `psephos enrolment`, from the desk's key to the roll, with three desks, a real identity provider and a network of one peer. */
 import { strict as assert } from 'node:assert'
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { inLogInTown, LOG_IN_ELECTION } from '../../support/log-in-town.ts'
+import { inLogInTown, LOG_IN_ELECTION } from '../../support/enrolment/log-in-town.ts'
 import { runCommand } from './command-line.ts'
 
 async function makeLetters(voters: string, out: string): Promise<void> {

@@ -2,7 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex, unwrap } from '../../../base/index.ts'
+import { enrolmentLine, readEnrolments } from '../../../apps/office/voters/enrolments-file.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   createCredential,
   createEnrolment,
@@ -10,10 +11,9 @@ import {
   enrolmentTexts,
   parsePublicCredentials,
   publicCredential,
-} from '../../../election/index.ts'
-import { enrolmentLine, readEnrolments } from '../../../office/voters/enrolments-file.ts'
-import { seededRandom } from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+} from '../../../core/election/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 const UUID = 'aaaaaaaaaaaaaa'

@@ -1,24 +1,30 @@
 /** Elections with an exchange: the commands against peers on real connections, whose chain is the test's. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { exchangeIn } from '../../../election/any/index.ts'
+import { exchangeIn } from '../../../core/election/any/index.ts'
 import {
   createCredential,
   publicCredential,
   publicCredentialsJson,
   type RollEntry,
-} from '../../../election/index.ts'
-import { type ElectionDraft, elections, exchangeFault, type Transaction } from '../../../ledger/index.ts'
-import { aCopy } from '../../support/certified-peers.ts'
-import { type ChainCommands, withChainCommands } from '../../support/chain-commands.ts'
+} from '../../../core/election/index.ts'
+import { type ElectionDraft, elections, exchangeFault, type Transaction } from '../../../core/ledger/index.ts'
+import { aCopy } from '../../support/client/certified-peers.ts'
+import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   draftExchanges,
   type ExchangingVoter,
   exchangingVoters,
   holdExchange,
   openExchange,
-} from '../../support/exchanges.ts'
-import { aChain, aGenesis, aTrustee, seededRandom, type TestChain } from '../../support/ledger-builders.ts'
+} from '../../support/ledger/exchanges.ts'
+import {
+  aChain,
+  aGenesis,
+  aTrustee,
+  seededRandom,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 import { aPerson, type CommandRun, runCommand } from './command-line.ts'
 
 const TRUSTEES = [1, 2, 3].map((i) => aTrustee(`trustee ${i}`))

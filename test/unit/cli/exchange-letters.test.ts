@@ -2,24 +2,24 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex, unwrap, utf8 } from '../../../base/index.ts'
-import { exchangeUuid, groupOf } from '../../../election/any/index.ts'
-import { credentialSecret, parseRoll, placeOnRoll, publicCredential } from '../../../election/index.ts'
-import { readLetters } from '../../../enrolment/letters.ts'
-import { People } from '../../../enrolment/people.ts'
-import { genesisFile } from '../../../ledger/index.ts'
+import { readLetters } from '../../../apps/enrolment/letters.ts'
+import { People } from '../../../apps/enrolment/people.ts'
+import { readVoterList } from '../../../apps/office/index.ts'
+import type { ExchangeLetters } from '../../../apps/office/voters/tickets.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
+import { exchangeUuid, groupOf } from '../../../core/election/any/index.ts'
+import { credentialSecret, parseRoll, placeOnRoll, publicCredential } from '../../../core/election/index.ts'
+import { genesisFile } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
-import { readVoterList } from '../../../office/index.ts'
-import type { ExchangeLetters } from '../../../office/voters/tickets.ts'
-import { type Lies, startPeer, viewOf } from '../../support/certified-peers.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { type Lies, startPeer, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aChainWithExchanges,
   anExchangeDraft,
   ENROLLED,
   exchangedBy,
-} from '../../support/exchange-builders.ts'
-import { aPreparation, extend } from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+} from '../../support/ledger/exchange-builders.ts'
+import { aPreparation, extend } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 const FIRST = anExchangeDraft(0)

@@ -2,12 +2,12 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { genesisFile } from '../../../ledger/index.ts'
-import { viewOf } from '../../support/certified-peers.ts'
-import * as b from '../../support/ledger-builders.ts'
-import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../../support/mixing-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
-import { peersOfCommands } from '../../support/web-peers.ts'
+import { genesisFile } from '../../../core/ledger/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import { peersOfCommands } from '../../support/client/web-peers.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
+import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../../support/ledger/mixing-builders.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 interface Tallied {

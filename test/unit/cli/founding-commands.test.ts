@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { toHex, unwrap } from '../../../base/index.ts'
-import { publicKeyOf } from '../../../crypto/index.ts'
-import { NEWEST_VERSION, networkIdOf, parseGenesis } from '../../../ledger/index.ts'
+import { readDraft } from '../../../apps/office/drafts/draft-file.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { publicKeyOf } from '../../../core/crypto/index.ts'
+import { NEWEST_VERSION, networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { loadKey, openHome, type ValidatorCard } from '../../../node/index.ts'
 import { MAX_LISTEN_ADDRESSES } from '../../../node/limits.ts'
-import { readDraft } from '../../../office/drafts/draft-file.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 const FOUNDERS = ['city', 'university', 'bar', 'paper'] as const

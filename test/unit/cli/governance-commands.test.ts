@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex, utf8 } from '../../../base/index.ts'
+import { toHex, utf8 } from '../../../core/base/index.ts'
 import {
   checkTransaction,
   genesisFile,
@@ -10,13 +10,14 @@ import {
   type RejectionCode,
   transactionId,
   verifyTransaction,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import { peerNameOf } from '../../../network/index.ts'
 import { createHome, encodeCard } from '../../../node/index.ts'
-import { type Lies, viewOf } from '../../support/certified-peers.ts'
-import { evidenceAgainst } from '../../support/evidence-builders.ts'
-import { anInstitution, anOffice } from '../../support/founders.ts'
-import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/governance-builders.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { peersOfCommands } from '../../support/client/web-peers.ts'
+import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
+import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
   aGenesis,
@@ -24,9 +25,8 @@ import {
   keyOf,
   privateKeyOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
-import { peersOfCommands } from '../../support/web-peers.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { anInstitution, anOffice } from '../../support/node/founders.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 interface Town {

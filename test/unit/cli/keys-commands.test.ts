@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { chmodSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { openHome } from '../../../node/index.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from './command-line.ts'
 
 const FIRST = 'the first passphrase'

@@ -1,13 +1,13 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap } from '../../../base/index.ts'
 import { forkFile, openLightStore } from '../../../client/index.ts'
-import { genesisFile } from '../../../ledger/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { genesisFile } from '../../../core/ledger/index.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { forkOf } from '../../support/light/adversaries/two-faced.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../support/light/chain.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 const chain = aLightChain({

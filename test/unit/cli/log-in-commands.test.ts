@@ -2,25 +2,25 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
-import { desktopOpener } from '../../../cli/browser.ts'
-import type { Terminal } from '../../../cli/context.ts'
-import { runCommandLine } from '../../../cli/run.ts'
+import { desktopOpener } from '../../../apps/cli/browser.ts'
+import type { Terminal } from '../../../apps/cli/context.ts'
+import { runCommandLine } from '../../../apps/cli/run.ts'
 import type { Entry } from '../../../client/index.ts'
-import { credentialSecret, publicCredential, type RollEntry } from '../../../election/index.ts'
-import { type ElectionDraft, genesisFile } from '../../../ledger/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { credentialSecret, publicCredential, type RollEntry } from '../../../core/election/index.ts'
+import { type ElectionDraft, genesisFile } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { startPeer, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aNotice,
   aReceipt,
   type DeskAnswers,
   type DeskPlace,
   startAnsweringDesk,
-} from '../../support/answering-desk.ts'
-import { startPeer, viewOf } from '../../support/certified-peers.ts'
-import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/exchange-builders.ts'
-import { aPreparation, aRoll, extend, type TestChain } from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+} from '../../support/enrolment/answering-desk.ts'
+import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/ledger/exchange-builders.ts'
+import { aPreparation, aRoll, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 const { uuid } = ENROLLED

@@ -9,15 +9,14 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap } from '../../../base/index.ts'
-
-import { credentialSecret, parsePublicCredentials, publicCredential } from '../../../election/index.ts'
-import { networkIdOf, parseGenesis } from '../../../ledger/index.ts'
+import { genesisPeers } from '../../../apps/office/network.ts'
+import type { WeightReport } from '../../../apps/office/voters/weight-report.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { credentialSecret, parsePublicCredentials, publicCredential } from '../../../core/election/index.ts'
+import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { openHome, readHome } from '../../../node/index.ts'
-import { genesisPeers } from '../../../office/network.ts'
-import type { WeightReport } from '../../../office/voters/weight-report.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { pack, rechained, unpack } from '../../support/election/archive-files.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
 import { runCommand } from './command-line.ts'
 
 const UUID = 'aaaaaaaaaaaaaa'

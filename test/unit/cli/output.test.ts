@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { createOutput } from '../../../cli/output.ts'
-import { resultTable } from '../../../office/result-table.ts'
-import { printable, table, toJson } from '../../../office/text.ts'
+import { createOutput } from '../../../apps/cli/output.ts'
+import { resultTable } from '../../../apps/office/result-table.ts'
+import { printable, table, toJson } from '../../../apps/office/text.ts'
 
 function aSink() {
   let text = ''

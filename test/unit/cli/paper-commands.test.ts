@@ -2,11 +2,13 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex, unwrap } from '../../../base/index.ts'
-import { checkTransaction, genesisFile, verifyTransaction } from '../../../ledger/index.ts'
+import { readList } from '../../../apps/office/reading/read.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { checkTransaction, genesisFile, verifyTransaction } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
-import { readList } from '../../../office/reading/read.ts'
-import { type Lies, viewOf } from '../../support/certified-peers.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { peersOfCommands } from '../../support/client/web-peers.ts'
 import {
   aDecryption,
   closeElection,
@@ -14,17 +16,15 @@ import {
   privateKeyOf,
   recordOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+} from '../../support/ledger/ledger-builders.ts'
 import {
   anExchangedElection,
   credentialOf,
   ELECTION,
   openElection,
   ticketOf,
-} from '../../support/ticket-builders.ts'
-import { aVotersElection, CREDENTIALS, publicOf, VOTERS_UUID } from '../../support/voters-election.ts'
-import { peersOfCommands } from '../../support/web-peers.ts'
+} from '../../support/ledger/ticket-builders.ts'
+import { aVotersElection, CREDENTIALS, publicOf, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
 import { aPerson, type CommandRun, runCommand } from './command-line.ts'
 
 interface Town {

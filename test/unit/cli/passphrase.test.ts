@@ -1,15 +1,15 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Terminal } from '../../../cli/context.ts'
-import { PASSPHRASE_BYTES_MAX } from '../../../cli/limits.ts'
+import type { Terminal } from '../../../apps/cli/context.ts'
+import { PASSPHRASE_BYTES_MAX } from '../../../apps/cli/limits.ts'
 import {
   chosenProtection,
   newPassphrase,
   presentPassphrase,
   requireOneStdin,
-} from '../../../cli/passphrase.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+} from '../../../apps/cli/passphrase.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson } from './command-line.ts'
 
 interface Setting {

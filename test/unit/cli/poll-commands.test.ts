@@ -2,10 +2,12 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
-import { genesisFile } from '../../../ledger/index.ts'
-import { viewOf } from '../../support/certified-peers.ts'
-import { htmlFaults } from '../../support/html.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { genesisFile } from '../../../core/ledger/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import { peersOfCommands } from '../../support/client/web-peers.ts'
+import { htmlFaults } from '../../support/desk/html.ts'
 import {
   aChain,
   aGenesis,
@@ -13,10 +15,8 @@ import {
   extend,
   privateKeyOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { aTalliedPoll, type TestPoll } from '../../support/polls.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
-import { peersOfCommands } from '../../support/web-peers.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aTalliedPoll, type TestPoll } from '../../support/ledger/polls.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 interface County {

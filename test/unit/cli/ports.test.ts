@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { createServer } from 'node:net'
-import { freePorts } from '../../../cli/ports.ts'
+import { freePorts } from '../../../apps/cli/ports.ts'
 
 const COUNT = 200
 

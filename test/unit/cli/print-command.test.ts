@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { METHODS } from '../../../election/counting/index.ts'
-import { BALLOTS_IN_FILE_MAX } from '../../../office/limits.ts'
-import { ballotsFile } from '../../../office/report/ballots-page.ts'
+import { BALLOTS_IN_FILE_MAX } from '../../../apps/office/limits.ts'
+import { ballotsFile } from '../../../apps/office/report/ballots-page.ts'
+import { METHODS } from '../../../core/election/counting/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { htmlFaults } from '../../support/desk/html.ts'
 import { aCountedArchive } from '../../support/election/counted-election.ts'
-import { htmlFaults } from '../../support/html.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 const ARCHIVE = aCountedArchive()

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { helpWidth, wrapParagraphs } from '../../../cli/prose.ts'
+import { helpWidth, wrapParagraphs } from '../../../apps/cli/prose.ts'
 
 describe('help texts', () => {
   it('are as wide as the terminal, within what can be read', () => {

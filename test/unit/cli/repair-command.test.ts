@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
 import { isRestored, markRestored, restoredGuards } from '../../../node/repair/restored-home.ts'
 import { openGuards, saveJournal, saveLastSigned } from '../../../storage/index.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from './command-line.ts'
 
 const HEIGHT = 5

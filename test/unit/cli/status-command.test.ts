@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { genesisFile } from '../../../ledger/index.ts'
+import { genesisFile } from '../../../core/ledger/index.ts'
 import { createHome } from '../../../node/index.ts'
-import { aGenesis, privateKeyOf } from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { runCommand } from './command-line.ts'
 
 describe('psephos status', () => {

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { PassThrough } from 'node:stream'
-import type { Terminal } from '../../../cli/context.ts'
-import { createTerminal } from '../../../cli/terminal.ts'
+import type { Terminal } from '../../../apps/cli/context.ts'
+import { createTerminal } from '../../../apps/cli/terminal.ts'
 
 /** A terminal whose keys are struck by the test. */
 function aTerminal(): {

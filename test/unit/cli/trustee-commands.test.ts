@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { openHome, type TrusteeCard, trusteePublicKey } from '../../../node/index.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, type CommandRun, runCommand } from './command-line.ts'
 
 const HOME = 'the passphrase of the home'

@@ -3,10 +3,10 @@ import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import decodeQR from 'qr/decode.js'
-import { toBase64, toHex, unwrap } from '../../../base/index.ts'
-import { CHALLENGES_MAX } from '../../../cli/limits.ts'
+import { CHALLENGES_MAX } from '../../../apps/cli/limits.ts'
 import { ballotName, letterLink, verifyChallenge } from '../../../client/index.ts'
 import { createChallenge } from '../../../client/voting/challenge.ts'
+import { toBase64, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   type AnyBallot,
   ballotCommitment,
@@ -15,12 +15,18 @@ import {
   credentialSecret,
   publicCredentialsJson,
   tracker,
-} from '../../../election/index.ts'
-import { genesisFile, type Transaction } from '../../../ledger/index.ts'
+} from '../../../core/election/index.ts'
+import { genesisFile, type Transaction } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport, type SubmitOutcome } from '../../../network/index.ts'
-import { type Lies, startPeer, type TestPeer, viewOf } from '../../support/certified-peers.ts'
-import { cast, closeElection, extend, seededRandom, type TestChain } from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { type Lies, startPeer, type TestPeer, viewOf } from '../../support/client/certified-peers.ts'
+import {
+  cast,
+  closeElection,
+  extend,
+  seededRandom,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 import {
   aVotersElection,
   aVotersElectionOfAllTypes,
@@ -29,7 +35,7 @@ import {
   madeBallot,
   publicOf,
   VOTERS_UUID,
-} from '../../support/voters-election.ts'
+} from '../../support/ledger/voters-election.ts'
 import { aPerson, type CommandRun, runCommand } from './command-line.ts'
 
 interface Town {

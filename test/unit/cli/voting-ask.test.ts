@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { askAnswers } from '../../../cli/voting/ask.ts'
-import { readCandidates, readChoice, readGrade, readRanking } from '../../../cli/voting/typed-answers.ts'
-import type { AnyQuestion } from '../../../election/index.ts'
+import { askAnswers } from '../../../apps/cli/voting/ask.ts'
+import { readCandidates, readChoice, readGrade, readRanking } from '../../../apps/cli/voting/typed-answers.ts'
+import type { AnyQuestion } from '../../../core/election/index.ts'
 import { aPerson } from './command-line.ts'
 
 const WHO = { question: 'Who?', answers: ['Ada', 'Ben, sen.', '佐藤 花子'], min: 1, max: 2, blank: true }

@@ -2,12 +2,12 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { genesisFile } from '../../../ledger/index.ts'
-import { type Lies, viewOf } from '../../support/certified-peers.ts'
-import { extend } from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
-import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/voters-election.ts'
-import { aWebPeer } from '../../support/web-peers.ts'
+import { genesisFile } from '../../../core/ledger/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { aWebPeer } from '../../support/client/web-peers.ts'
+import { extend } from '../../support/ledger/ledger-builders.ts'
+import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
 import { type CommandRun, runCommand } from './command-line.ts'
 
 interface Web {

@@ -1,21 +1,21 @@
 /** Ballots with lists, rankings and grades, from the voter's device to the board. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
 import type { CastOptions } from '../../../client/api.ts'
 import { type Client, verifyChallenge, verifyReceipt } from '../../../client/index.ts'
 import { memoryShelf } from '../../../client/voting/kept.ts'
-import { ballotId, tracker } from '../../../election/index.ts'
-import type { Transaction } from '../../../ledger/index.ts'
-import { aHub, aPeer, aSleepClock, type TestPeer, viewOf } from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { ballotId, tracker } from '../../../core/election/index.ts'
+import type { Transaction } from '../../../core/ledger/index.ts'
+import { aHub, aPeer, aSleepClock, type TestPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
 import {
   anyBeleniosOf,
   extend,
   recordOf,
   seededRandom,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { aVotersElectionOfAllTypes, CREDENTIALS, VOTERS_UUID } from '../../support/voters-election.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aVotersElectionOfAllTypes, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
 
 const uuid = VOTERS_UUID
 const [credential] = CREDENTIALS as [string]

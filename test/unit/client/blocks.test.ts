@@ -1,9 +1,16 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
 import type { Client } from '../../../client/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
 import type { CertifiedBlock } from '../../../network/index.ts'
-import { aCertifiedBlock, aHub, aPeer, aSleepClock, flipped, viewOf } from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
+import {
+  aCertifiedBlock,
+  aHub,
+  aPeer,
+  aSleepClock,
+  flipped,
+  viewOf,
+} from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
 import {
   aBallot,
   aChain,
@@ -14,7 +21,7 @@ import {
   extend,
   seededRandom,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 type Lie = (blocks: readonly CertifiedBlock[], from: number) => readonly CertifiedBlock[]
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { runInNewContext } from 'node:vm'
-import { bundleForBrowsers, loadedFirst } from '../../support/bundle.ts'
+import { bundleForBrowsers, loadedFirst } from '../../support/source/bundle.ts'
 
 const ENTRY = { path: 'client/pages.ts' }
 /** What a page loads that dials WebSockets, compressed: a second at 2.5 Mbit/s. */

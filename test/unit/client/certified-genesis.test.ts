@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
 import { type ClientOptions, certifiedGenesis } from '../../../client/index.ts'
 import { actOf } from '../../../client/records/acts.ts'
-import { sha256 } from '../../../crypto/index.ts'
-import type { Amendment, GenesisValidator, OfficeChange, TransactionOf } from '../../../ledger/index.ts'
-import { aHub, aPeer, aSleepClock, viewOf } from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
-import { aChange, aMotionFor, anAcceptance } from '../../support/governance-builders.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import type { Amendment, GenesisValidator, OfficeChange, TransactionOf } from '../../../core/ledger/index.ts'
+import { aHub, aPeer, aSleepClock, viewOf } from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
+import { aChange, aMotionFor, anAcceptance } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
   aDraft,
@@ -15,7 +15,7 @@ import {
   keyOf,
   seededRandom,
   signed,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 const decided = (from: number, change: OfficeChange, isAccepted = true): Amendment => ({
   measure: { kind: 'offices', changes: [change], from },

@@ -1,11 +1,16 @@
 import { strict as assert } from 'node:assert'
-import { toBase64, unwrap } from '../../../base/index.ts'
 import { CHALLENGE_CHARACTERS_MAX, CHALLENGE_LIST_MAX } from '../../../client/limits.ts'
 import { type ChallengeChecks, createChallenge, verifyChallenge } from '../../../client/voting/challenge.ts'
-import { ballotCommitment, createElection } from '../../../election/index.ts'
+import { toBase64, unwrap } from '../../../core/base/index.ts'
+import { ballotCommitment, createElection } from '../../../core/election/index.ts'
 import { anElection } from '../../support/election/builders.ts'
-import { beleniosOf } from '../../support/ledger-builders.ts'
-import { aVotersElection, challengeOf, madeBallot, VOTERS_UUID } from '../../support/voters-election.ts'
+import { beleniosOf } from '../../support/ledger/ledger-builders.ts'
+import {
+  aVotersElection,
+  challengeOf,
+  madeBallot,
+  VOTERS_UUID,
+} from '../../support/ledger/voters-election.ts'
 
 const chain = aVotersElection()
 const trust = { genesis: chain.genesis, networkId: chain.networkId }

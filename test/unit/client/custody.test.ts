@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { custodyLines } from '../../../client/custody/index.ts'
 import { type Custody, certifiedGenesis, custodyOf } from '../../../client/index.ts'
-import type { Amendment, Party } from '../../../ledger/index.ts'
-import { aDraft, aGenesis, aTrustee, keyOf } from '../../support/ledger-builders.ts'
+import type { Amendment, Party } from '../../../core/ledger/index.ts'
+import { aDraft, aGenesis, aTrustee, keyOf } from '../../support/ledger/ledger-builders.ts'
 
 const [A, B, C, X, Y] = ['A', 'B', 'C', 'X', 'Y'].map(aTrustee) as [Party, Party, Party, Party, Party]
 const NEW_C = { name: 'C', publicKey: keyOf('new key of C') }

@@ -1,6 +1,5 @@
 /** How a device hands an entry in at enrolment desks that answer, refuse, lie or are dead. The desks are HTTP servers on this machine. */
 import { strict as assert } from 'node:assert'
-import { toHex, utf8 } from '../../../base/index.ts'
 import { askStanding, handInAt, readDesk } from '../../../client/enrolment/desks.ts'
 import {
   type DeskNotice,
@@ -10,6 +9,8 @@ import {
   ticketsHash,
 } from '../../../client/index.ts'
 import { PsephosError } from '../../../client/programs.ts'
+import { toHex, utf8 } from '../../../core/base/index.ts'
+import { keyOf } from '../../support/basics/parties.ts'
 import {
   aDeskKey,
   aNotice,
@@ -17,8 +18,7 @@ import {
   type DeskAnswer,
   type DeskAnswers,
   startAnsweringDesk,
-} from '../../support/answering-desk.ts'
-import { keyOf } from '../../support/parties.ts'
+} from '../../support/enrolment/answering-desk.ts'
 
 const NETWORK = 'ab'.repeat(32)
 const ELECTION = 'WnyhTPYF4WmyKH'

@@ -1,13 +1,13 @@
 /** Voters who make their own credentials in a program or page, against a peer on a real connection. */
 import assert from 'node:assert/strict'
-import { unwrap, utf8 } from '../../../base/index.ts'
+import { readEnrolments } from '../../../apps/office/voters/enrolments-file.ts'
 import { PsephosError, Voter } from '../../../client/programs.ts'
-import { credentialSecret, publicCredential, verifyEnrolment } from '../../../election/index.ts'
-import { genesisFile } from '../../../ledger/index.ts'
+import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { credentialSecret, publicCredential, verifyEnrolment } from '../../../core/election/index.ts'
+import { genesisFile } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
-import { readEnrolments } from '../../../office/voters/enrolments-file.ts'
-import { startPeer, viewOf } from '../../support/certified-peers.ts'
-import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/voters-election.ts'
+import { startPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
 
 describe('a voter of the library', () => {
   it('makes a credential whose public part a registrar can take, and sees whether one is on the roll', async () => {

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { concatAll, toHex, unwrap } from '../../../base/index.ts'
+import { concatAll, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   type ArchiveEntry,
   type BoardHead,
@@ -8,7 +8,7 @@ import {
   payloadHash,
   readArchive,
   writeArchive,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import { NetworkError } from '../../../network/index.ts'
 import {
   aCopy,
@@ -19,8 +19,8 @@ import {
   electionAnswer,
   type Lies,
   viewOf,
-} from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
+} from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
 import {
   aBallot,
   aChain,
@@ -34,7 +34,7 @@ import {
   extend,
   seededRandom,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 /** More than the stack holds as arguments, and less than the protocol allows. */
 const PIECES = 130_000

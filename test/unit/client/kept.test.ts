@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
-import { ballotFiles } from '../../../cli/voting/ballot-files.ts'
+import { ballotFiles } from '../../../apps/cli/voting/ballot-files.ts'
 import { type BallotShelf, databaseShelf, keptBallots, memoryShelf } from '../../../client/voting/kept.ts'
-import { type AnyBallot, type Ballot, ballotId } from '../../../election/index.ts'
+import { type AnyBallot, type Ballot, ballotId } from '../../../core/election/index.ts'
 import { openIndexedDatabase } from '../../../storage/browser.ts'
-import { aBallot, aChain, anOpenElection, beleniosOf } from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aBallot, aChain, anOpenElection, beleniosOf } from '../../support/ledger/ledger-builders.ts'
 
 const chain = aChain()
 const election = beleniosOf(chain, anOpenElection(chain))

@@ -1,23 +1,29 @@
 /** A letter whose code a voter's device exchanges for a credential, against a peer whose chain is the test's. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
 import type { Client } from '../../../client/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   createCredential,
   credentialSecret,
   publicCredential,
   type RollEntry,
-} from '../../../election/index.ts'
-import type { ElectionDraft, Transaction } from '../../../ledger/index.ts'
-import { aHub, aPeer, aSleepClock, viewOf } from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
+} from '../../../core/election/index.ts'
+import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
+import { aHub, aPeer, aSleepClock, viewOf } from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
 import {
   aChainWithExchanges,
   anExchangeDraft,
   ENROLLED,
   exchangedBy,
-} from '../../support/exchange-builders.ts'
-import { aPreparation, aRoll, extend, seededRandom, type TestChain } from '../../support/ledger-builders.ts'
+} from '../../support/ledger/exchange-builders.ts'
+import {
+  aPreparation,
+  aRoll,
+  extend,
+  seededRandom,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 
 const CODE = createCredential(seededRandom('a letter'))
 const FIRST = anExchangeDraft(0)

@@ -1,7 +1,7 @@
 /** The link in the QR code of a letter: what it is, and what is still understood after scanners, mail programs and people have changed it. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
 import { letterLink, parseLetterLink, parsePageAddress } from '../../../client/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
 
 const PAGE = 'https://vote.example.org/'
 const LINK = { election: 'TheBridgeVote27', code: 'L3ZAs-KRownQ-HAFQG-wxSFgx' }

@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import type { CastProgress, Voter } from '../../../client/api.ts'
 import { openVoter } from '../../../client/voter.ts'
-import { createCredential } from '../../../election/index.ts'
-import { genesisFile } from '../../../ledger/index.ts'
-import { aPeer, type Lies, viewOf } from '../../support/certified-peers.ts'
+import { createCredential } from '../../../core/election/index.ts'
+import { genesisFile } from '../../../core/ledger/index.ts'
+import { aPeer, type Lies, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aChain,
   aPaperCount,
@@ -12,16 +12,16 @@ import {
   extend,
   seededRandom,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { createMemoryHub } from '../../support/memory-hub.ts'
-import { aLongDecryption, aShuffle } from '../../support/mixing-builders.ts'
-import { aTalliedPoll, COMMUNES } from '../../support/polls.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aLongDecryption, aShuffle } from '../../support/ledger/mixing-builders.ts'
+import { aTalliedPoll, COMMUNES } from '../../support/ledger/polls.ts'
 import {
   aVotersElection,
   aVotersElectionOfAllTypes,
   CREDENTIALS,
   VOTERS_UUID,
-} from '../../support/voters-election.ts'
+} from '../../support/ledger/voters-election.ts'
+import { createMemoryHub } from '../../support/network/memory-hub.ts'
 
 const election = VOTERS_UUID
 

@@ -1,19 +1,30 @@
 /** What a voter's device makes for an election whose voters enrol with a log-in, and which exchanges it trusts. */
 import { strict as assert } from 'node:assert'
-import { fromHex, toHex, unwrap } from '../../../base/index.ts'
 import type { HandedTicket, PreparedLogIn } from '../../../client/index.ts'
-import { exchangeUuid, groupOf, parseAnyBallot } from '../../../election/any/index.ts'
-import { credentialSecret, logInNonce, publicCredential, verifyEnrolment } from '../../../election/index.ts'
-import { proveElection } from '../../../ledger/index.ts'
-import { aHub, aPeer, type Lies, viewOf } from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
+import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
+import { exchangeUuid, groupOf, parseAnyBallot } from '../../../core/election/any/index.ts'
+import {
+  credentialSecret,
+  logInNonce,
+  publicCredential,
+  verifyEnrolment,
+} from '../../../core/election/index.ts'
+import { proveElection } from '../../../core/ledger/index.ts'
+import { aHub, aPeer, type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
 import {
   aChainWithExchanges,
   anExchangeDraft,
   ENROLLED,
   exchangedBy,
-} from '../../support/exchange-builders.ts'
-import { aPreparation, aRoll, aTrustee, extend, type TestChain } from '../../support/ledger-builders.ts'
+} from '../../support/ledger/exchange-builders.ts'
+import {
+  aPreparation,
+  aRoll,
+  aTrustee,
+  extend,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 
 const { uuid } = ENROLLED
 

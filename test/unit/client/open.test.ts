@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
 import { LightClient, type OpenOptions, PsephosError, Voter } from '../../../client/programs.ts'
-import { genesisFile, networkIdOf } from '../../../ledger/index.ts'
-import { aGenesis } from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aGenesis } from '../../support/ledger/ledger-builders.ts'
 
 const PEER = '12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA'
 const NOBODY = `/ip4/127.0.0.1/tcp/9/p2p/${PEER}`

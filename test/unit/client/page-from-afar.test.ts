@@ -1,12 +1,12 @@
 /** How often a voters' page crosses the distance to the nodes, which it asks over HTTP. */
 import { strict as assert } from 'node:assert'
 import { Voter } from '../../../client/programs.ts'
-import { genesisFile } from '../../../ledger/index.ts'
-import { viewOf } from '../../support/certified-peers.ts'
-import { type Distance, fewestTrips } from '../../support/far-away.ts'
-import { extend } from '../../support/ledger-builders.ts'
-import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/voters-election.ts'
-import { aWebPeer, type WebPeer } from '../../support/web-peers.ts'
+import { genesisFile } from '../../../core/ledger/index.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
+import { extend } from '../../support/ledger/ledger-builders.ts'
+import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
+import { type Distance, fewestTrips } from '../../support/network/far-away.ts'
 
 const PEERS = 4
 

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { ok, refuse } from '../../../base/index.ts'
 import { fewAtOnce } from '../../../client/few-at-once.ts'
 import { ADDRESSES_MAX, ENDING_REQUESTS } from '../../../client/limits.ts'
 import { createPeers, type Question } from '../../../client/peers.ts'
+import { ok, refuse } from '../../../core/base/index.ts'
 import { type PeerName, PROTOCOL_LIMITS, type Transport } from '../../../network/index.ts'
-import { createMemoryHub } from '../../support/memory-hub.ts'
+import { createMemoryHub } from '../../support/network/memory-hub.ts'
 
 /** A transport whose peers all answer with their name; `names` maps an address to a peer. */
 function aTransport(names: (address: string) => PeerName): {

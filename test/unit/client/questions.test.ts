@@ -1,19 +1,19 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
 import { type BoardMark, type Client, ELECTIONS_PIECE_MIN } from '../../../client/index.ts'
-import { ballotId, tracker } from '../../../election/index.ts'
-import { newElection, sealed } from '../../../ledger/election-state.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { ballotId, tracker } from '../../../core/election/index.ts'
 import {
   electionCeremony,
   governance as governanceOf,
   recount,
   type State,
   stateRoot,
-} from '../../../ledger/index.ts'
-import { withElection } from '../../../ledger/state.ts'
-import { certify, type Lies, type View, viewOf } from '../../support/certified-peers.ts'
-import { evidenceAgainst } from '../../support/evidence-builders.ts'
-import { aMotion, anApproval } from '../../support/governance-builders.ts'
+} from '../../../core/ledger/index.ts'
+import { newElection, sealed } from '../../../core/ledger/state/election-state.ts'
+import { withElection } from '../../../core/ledger/state/state.ts'
+import { certify, type Lies, type View, viewOf } from '../../support/client/certified-peers.ts'
+import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
+import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
   aBallot,
   aChain,
@@ -28,7 +28,7 @@ import {
   keyOf,
   recordOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 import { aClientOf, aHistory, aScene, uuid, type Votes } from '../../support/liars/scene.ts'
 
 const SCENE = aScene()

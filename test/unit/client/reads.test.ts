@@ -1,16 +1,16 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
 import type { Client } from '../../../client/index.ts'
-import { encodePoint, GENERATOR, multiply, randomScalar } from '../../../crypto/index.ts'
-import { createTrusteeKey, createUuid, encodeTrusteeKey } from '../../../election/index.ts'
-import { encodeCeremony } from '../../../ledger/ceremony-ssz.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { encodePoint, GENERATOR, multiply, randomScalar } from '../../../core/crypto/index.ts'
+import { createTrusteeKey, createUuid, encodeTrusteeKey } from '../../../core/election/index.ts'
+import { encodeCeremony } from '../../../core/ledger/ceremony/ceremony-ssz.ts'
 import {
   type ElectionRecord,
   electionCeremony,
   encodeRecord,
   proveNoElection,
   verifyCeremony,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import { NetworkError } from '../../../network/index.ts'
 import {
   aCopy,
@@ -25,8 +25,8 @@ import {
   type TestPeer,
   type View,
   viewOf,
-} from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
+} from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
 import {
   aBallot,
   aChain,
@@ -41,7 +41,7 @@ import {
   recordOf,
   seededRandom,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 /** A client of peers that each hold a view and lie as they are told; the chain's network has four validators. */
 async function aClient(

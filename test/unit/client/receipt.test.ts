@@ -1,15 +1,15 @@
 import { strict as assert } from 'node:assert'
 import { randomInt } from 'node:crypto'
-import { unwrap } from '../../../base/index.ts'
 import { RECEIPT_CHARACTERS_MAX, STORED_ENDS_MAX, verifyReceipt } from '../../../client/index.ts'
 import { sentHeader, sentLightBlock, signedHead } from '../../../client/light/block.ts'
 import type { Way } from '../../../client/light/way.ts'
 import type { Trust } from '../../../client/types.ts'
 import { createReceipt } from '../../../client/voting/receipt.ts'
-import { type Ballot, ballotId, createBallot, tracker } from '../../../election/index.ts'
-import { encodeBallotProof, validatorsRoot } from '../../../ledger/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { type Ballot, ballotId, createBallot, tracker } from '../../../core/election/index.ts'
+import { encodeBallotProof, validatorsRoot } from '../../../core/ledger/index.ts'
 import type { CertifiedHead } from '../../../network/index.ts'
-import { aCopy, ballotAnswer, certify, viewOf } from '../../support/certified-peers.ts'
+import { aCopy, ballotAnswer, certify, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aBallot,
   aChain,
@@ -22,7 +22,7 @@ import {
   secretOf,
   seededRandom,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 import { aSignedHeader, validatorNames } from '../../support/light/chain.ts'
 
 interface Cast {

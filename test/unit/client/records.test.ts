@@ -1,8 +1,10 @@
 /** The records of elections that tests have run: every act, in order, and no peer that leaves one out unnoticed. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
 import type { Client, ElectionRecords } from '../../../client/index.ts'
-import { blockId, decodeTransaction, transactionId } from '../../../ledger/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { blockId, decodeTransaction, transactionId } from '../../../core/ledger/index.ts'
+import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
 import {
   aStage,
   aTalliedStage,
@@ -16,12 +18,10 @@ import {
   playStep,
   playTo,
   presentAttempt,
-} from '../../support/ceremony-stage.ts'
-import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
-import { evidenceAgainst } from '../../support/evidence-builders.ts'
-import { anUpgradedChain } from '../../support/governance-builders.ts'
-import { aChain, extend, keyOf, seededRandom } from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ceremony-stage.ts'
+import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
+import { anUpgradedChain } from '../../support/ledger/governance-builders.ts'
+import { aChain, extend, keyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 
 async function aClient(
   { chain }: CeremonyStage,

@@ -1,8 +1,8 @@
 /** How long a voter waits for the network, and how much the network has to answer. */
 import { strict as assert } from 'node:assert'
 import type { Voter } from '../../../client/api.ts'
-import { aSlowNetwork, oneAfterTheOther } from '../../support/slow-network.ts'
-import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/voters-election.ts'
+import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
+import { aSlowNetwork, oneAfterTheOther } from '../../support/network/slow-network.ts'
 
 const election = VOTERS_UUID
 

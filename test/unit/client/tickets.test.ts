@@ -1,10 +1,10 @@
 /** What clients learn about voters who were struck off by their tickets, and what they check themselves. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
+import { paperText } from '../../../apps/office/records/paper-text.ts'
 import { type Client, waitingText } from '../../../client/index.ts'
-import { electionCeremony, type TransactionOf } from '../../../ledger/index.ts'
-import { paperText } from '../../../office/records/paper-text.ts'
-import { viewOf } from '../../support/certified-peers.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { electionCeremony, type TransactionOf } from '../../../core/ledger/index.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
 import {
   aBallot,
   beleniosOf,
@@ -13,8 +13,7 @@ import {
   extend,
   recordOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { aClientOf } from '../../support/liars/scene.ts'
+} from '../../support/ledger/ledger-builders.ts'
 import {
   anExchangedElection,
   aTicketStrike,
@@ -24,7 +23,8 @@ import {
   nameTickets,
   openElection,
   openTickets,
-} from '../../support/ticket-builders.ts'
+} from '../../support/ledger/ticket-builders.ts'
+import { aClientOf } from '../../support/liars/scene.ts'
 
 type Strike = TransactionOf<'ticketStrike'>
 

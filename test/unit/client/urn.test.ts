@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
 import type { Client } from '../../../client/index.ts'
-import type { TransactionOf } from '../../../ledger/index.ts'
-import { type Lies, type View, viewOf } from '../../support/certified-peers.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import type { TransactionOf } from '../../../core/ledger/index.ts'
+import { type Lies, type View, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aBallot,
   aChain,
@@ -14,7 +14,7 @@ import {
   closeElection,
   extend,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 import { aClientOf } from '../../support/liars/scene.ts'
 
 type Strike = TransactionOf<'rollStrike'>

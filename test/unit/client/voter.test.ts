@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert'
-import { toBase64, toHex, unwrap } from '../../../base/index.ts'
 import {
   type Client,
   POLL_INTERVAL_MS,
@@ -9,14 +8,15 @@ import {
   verifyChallenge,
 } from '../../../client/index.ts'
 import { type BallotShelf, memoryShelf } from '../../../client/voting/kept.ts'
+import { toBase64, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   ballotCommitment,
   ballotId,
   createCredential,
   credentialSecret,
   tracker,
-} from '../../../election/index.ts'
-import { decodeTransaction, type Transaction } from '../../../ledger/index.ts'
+} from '../../../core/election/index.ts'
+import { decodeTransaction, type Transaction } from '../../../core/ledger/index.ts'
 import {
   aHub,
   aPeer,
@@ -25,8 +25,8 @@ import {
   type SleepClock,
   type TestPeer,
   viewOf,
-} from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
+} from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
 import {
   aBallot,
   beleniosOf,
@@ -36,8 +36,8 @@ import {
   recordOf,
   seededRandom,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/voters-election.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
 
 const uuid = VOTERS_UUID
 

@@ -9,7 +9,7 @@ import {
   statementBytes,
   verifyCertificate,
 } from '../../../consensus/index.ts'
-import { sign } from '../../../crypto/index.ts'
+import { sign } from '../../../core/crypto/index.ts'
 import { block, NETWORK, realValidators, validatorKey } from '../../support/consensus/builders.ts'
 
 const validators = realValidators(4)

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { toHex } from '../../../base/index.ts'
 import {
   decodeMessage,
   decodeStatement,
@@ -16,6 +15,7 @@ import {
   type StatementOf,
   statementBytes,
 } from '../../../consensus/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { aHeight, block, NETWORK, signed } from '../../support/consensus/builders.ts'
 
 describe('what gets signed', () => {

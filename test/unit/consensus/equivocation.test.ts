@@ -10,7 +10,7 @@ import {
   statementBytes,
   verifyEvidence,
 } from '../../../consensus/index.ts'
-import { sign } from '../../../crypto/index.ts'
+import { sign } from '../../../core/crypto/index.ts'
 import {
   aHeight,
   block,

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Input, RULES, type Rule, type State, step } from '../../../consensus/index.ts'
 import { aHeight, block } from '../../support/consensus/builders.ts'
-import { ROOT } from '../../support/source-files.ts'
+import { ROOT } from '../../support/source/source-files.ts'
 
 /** The rules that the last of these inputs fires. */
 function firedBy(state: State, ...inputs: readonly Input[]): readonly Rule[] {

@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert'
 import { createCipheriv, createDecipheriv } from 'node:crypto'
-import { concat, fromHex, toHex, utf8 } from '../../../base/index.ts'
-import { openBlocks, sealBlocks } from '../../../crypto/ccm/ccm.ts'
+import { concat, fromHex, toHex, utf8 } from '../../../core/base/index.ts'
+import { openBlocks, sealBlocks } from '../../../core/crypto/ccm/ccm.ts'
 import {
   CCM_NONCE_BYTES,
   CCM_TAG_BYTES,
   decryptCcm,
   encryptCcm,
   MAX_CCM_BYTES,
-} from '../../../crypto/ccm/index.ts'
+} from '../../../core/crypto/ccm/index.ts'
 import { seeded } from '../../support/election/builders.ts'
 
 /** RFC 3610, section 8: the packet vectors with a tag of 8 bytes. Key, nonce, associated data, message, result. */

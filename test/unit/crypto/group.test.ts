@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { toBigEndian } from '../../../base/index.ts'
+import { toBigEndian } from '../../../core/base/index.ts'
 import {
   combination,
   decodePoint,
@@ -19,7 +19,7 @@ import {
   pointToHex,
   precompute,
   randomScalar,
-} from '../../../crypto/index.ts'
+} from '../../../core/crypto/index.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
 
 const P = 2n ** 255n - 19n

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { toBigEndian } from '../../../base/index.ts'
-import { type BatchPlan, modOrder, ORDER } from '../../../crypto/index.ts'
-import { batchProgram } from '../../../crypto/kernel/batch-program.ts'
-import { KERNEL_KINDS } from '../../../crypto/kernel/kinds.ts'
-import { createKernelMemory } from '../../../crypto/kernel/memory.ts'
+import { toBigEndian } from '../../../core/base/index.ts'
+import { type BatchPlan, modOrder, ORDER } from '../../../core/crypto/index.ts'
+import { batchProgram } from '../../../core/crypto/kernel/batch-program.ts'
+import { KERNEL_KINDS } from '../../../core/crypto/kernel/kinds.ts'
+import { createKernelMemory } from '../../../core/crypto/kernel/memory.ts'
 
 /** A record of two challenges that add up to the hash of its one message. */
 const PLAN: BatchPlan = {

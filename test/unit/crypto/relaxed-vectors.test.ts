@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { Worker } from 'node:worker_threads'
-import { fromBase64 } from '../../../base/index.ts'
-import BINARIES from '../../../crypto/kernel/binaries.json' with { type: 'json' }
-import { createKernelMemory } from '../../../crypto/kernel/memory.ts'
-import { wantsRelaxedFlag } from '../../../crypto/kernel/relaxed-vectors.ts'
+import { fromBase64 } from '../../../core/base/index.ts'
+import BINARIES from '../../../core/crypto/kernel/binaries.json' with { type: 'json' }
+import { createKernelMemory } from '../../../core/crypto/kernel/memory.ts'
+import { wantsRelaxedFlag } from '../../../core/crypto/kernel/relaxed-vectors.ts'
 
 describe('relaxed vectors', () => {
   it('want a flag in the V8 of Node.js 20, and none from that of 21 on', () => {

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { createPublicKey, verify } from 'node:crypto'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { sha512 } from '@noble/hashes/sha2.js'
-import { concat, fromHex, utf8 } from '../../../base/index.ts'
+import { concat, fromHex, utf8 } from '../../../core/base/index.ts'
 import {
   createSigner,
   IDENTITY,
@@ -15,10 +15,10 @@ import {
   randomScalar,
   sign,
   verifySignature,
-} from '../../../crypto/index.ts'
-import { REMEMBERED_KEYS } from '../../../crypto/limits.ts'
-import { OPENSSL } from '../../../crypto/openssl.ts'
-import { verifyEquation } from '../../../crypto/signatures.ts'
+} from '../../../core/crypto/index.ts'
+import { REMEMBERED_KEYS } from '../../../core/crypto/limits.ts'
+import { OPENSSL } from '../../../core/crypto/openssl.ts'
+import { verifyEquation } from '../../../core/crypto/signatures.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
 
 const hex = (text: string): Uint8Array => fromHex(text.replaceAll(' ', '')) ?? assert.fail('hexadecimal')

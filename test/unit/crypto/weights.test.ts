@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import type { Random } from '../../../crypto/index.ts'
-import { digitBits, drawWeights } from '../../../crypto/weights.ts'
+import type { Random } from '../../../core/crypto/index.ts'
+import { digitBits, drawWeights } from '../../../core/crypto/weights.ts'
 import { seeded } from '../../support/election/builders.ts'
 
 const BYTES = 32

@@ -5,10 +5,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { mkdir, readdir, utimes, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unzipSync } from 'fflate'
-import { unwrap } from '../../../base/index.ts'
-import { resultRows } from '../../../client/counting/result-rows.ts'
-import { recordFigures } from '../../../client/index.ts'
-import { noticeText, resultHtml } from '../../../desk/afterwards/tables.ts'
+import { noticeText, resultHtml } from '../../../apps/desk/afterwards/tables.ts'
 import {
   numberIn,
   rowsOf,
@@ -16,14 +13,17 @@ import {
   type Typed,
   takeNumbers,
   totalsOf,
-} from '../../../desk/afterwards/typed.ts'
-import { TEXTS as DEUTSCH } from '../../../desk/texts/de.ts'
-import { TEXTS } from '../../../desk/texts/en.ts'
-import { auditArchive } from '../../../election/audit/index.ts'
-import { compareCredentials, publicCredentialsJson, sourceOf } from '../../../election/index.ts'
-import { agreedTotals } from '../../../ledger/index.ts'
-import { readList } from '../../../office/reading/read.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
+} from '../../../apps/desk/afterwards/typed.ts'
+import { TEXTS as DEUTSCH } from '../../../apps/desk/texts/de.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { readList } from '../../../apps/office/reading/read.ts'
+import { resultRows } from '../../../client/counting/result-rows.ts'
+import { recordFigures } from '../../../client/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { auditArchive } from '../../../core/election/audit/index.ts'
+import { compareCredentials, publicCredentialsJson, sourceOf } from '../../../core/election/index.ts'
+import { agreedTotals } from '../../../core/ledger/index.ts'
+import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import {
   aBallot,
   aDecryption,
@@ -38,9 +38,9 @@ import {
   extend,
   keyOf,
   recordOf,
-} from '../../support/ledger-builders.ts'
-import { aTalliedMix } from '../../support/mixing-builders.ts'
-import { aTalliedPoll } from '../../support/polls.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aTalliedMix } from '../../support/ledger/mixing-builders.ts'
+import { aTalliedPoll } from '../../support/ledger/polls.ts'
 
 const QUESTIONS = [
   { question: 'Shall it be <built>?', answers: ['=Yes', 'No'], blank: true, min: 1, max: 1 },

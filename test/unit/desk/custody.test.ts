@@ -1,13 +1,13 @@
 /** The sentences that say who can decrypt, as the desk writes them. */
 
 import { strict as assert } from 'node:assert'
+import { custodySection } from '../../../apps/desk/elections/custody.ts'
+import type { Visit } from '../../../apps/desk/page.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { custodyHtml } from '../../../apps/office/report/custody.ts'
+import { custodyTexts, custodyWords } from '../../../apps/pages/index.ts'
 import { certifiedGenesis, custodyOf } from '../../../client/index.ts'
-import { custodySection } from '../../../desk/elections/custody.ts'
-import type { Visit } from '../../../desk/page.ts'
-import { TEXTS } from '../../../desk/texts/en.ts'
-import { custodyHtml } from '../../../office/report/custody.ts'
-import { custodyTexts, custodyWords } from '../../../pages/index.ts'
-import { aDraft, aGenesis, aTrustee } from '../../support/ledger-builders.ts'
+import { aDraft, aGenesis, aTrustee } from '../../support/ledger/ledger-builders.ts'
 
 async function inArabic(name: string): Promise<string> {
   const offices = certifiedGenesis(aGenesis({}), { amendments: [], height: 1, time: 0 })

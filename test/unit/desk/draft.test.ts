@@ -2,13 +2,13 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { DraftContent } from '../../../desk/draft/content.ts'
-import { mistakesOf } from '../../../desk/draft/mistakes.ts'
-import { warningsOf } from '../../../desk/draft/warnings.ts'
-import { TEXTS } from '../../../desk/texts/en.ts'
-import { atADesk, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
-import { beginDraft, DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk-drafts.ts'
-import { extend, recordOf } from '../../support/ledger-builders.ts'
+import type { DraftContent } from '../../../apps/desk/draft/content.ts'
+import { mistakesOf } from '../../../apps/desk/draft/mistakes.ts'
+import { warningsOf } from '../../../apps/desk/draft/warnings.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { atADesk, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import { beginDraft, DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const NOW = Date.parse('2027-03-01T12:00Z')
 

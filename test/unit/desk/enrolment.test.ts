@@ -1,14 +1,19 @@
 /** Elections whose voters log in, at the desk of a clerk who is administrator and registrar. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
-import { heldExchanges } from '../../../desk/tasks/enrolment.ts'
-import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../desk/tasks/index.ts'
-import { exchangeIn } from '../../../election/any/index.ts'
-import { type ElectionDraft, electionCeremony, elections, preparedElection } from '../../../ledger/index.ts'
-import { atADesk, type Browser, PASSPHRASE } from '../../support/desk.ts'
-import { aDraftAtTheDesk, WRITTEN } from '../../support/desk-drafts.ts'
-import { someEvidence } from '../../support/desk-evidence.ts'
-import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/exchange-builders.ts'
+import { heldExchanges } from '../../../apps/desk/tasks/enrolment.ts'
+import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/tasks/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { exchangeIn } from '../../../core/election/any/index.ts'
+import {
+  type ElectionDraft,
+  electionCeremony,
+  elections,
+  preparedElection,
+} from '../../../core/ledger/index.ts'
+import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { someEvidence } from '../../support/enrolment/desk-evidence.ts'
+import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/ledger/exchange-builders.ts'
 import {
   aPreparation,
   aRoll,
@@ -17,7 +22,7 @@ import {
   recordOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 const LIST = 'Name;Email\nAda;ada@x.example\nBen;ben@x.example\nCy;cy@x.example\n'
 

@@ -1,7 +1,7 @@
 /** The page on which the clerk signs the list that follows from the exchange. */
 import { strict as assert } from 'node:assert'
-import { exchangeQuestion, exchangeUuid } from '../../../election/any/index.ts'
-import { atADesk, PASSPHRASE } from '../../support/desk.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
+import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
 import {
   aDraft,
   aPreparation,
@@ -9,8 +9,8 @@ import {
   extend,
   recordOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { ELECTION as election, holdExchange, TWO_OF_THREE } from '../../support/ticket-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { ELECTION as election, holdExchange, TWO_OF_THREE } from '../../support/ledger/ticket-builders.ts'
 
 /** Holds the exchange of three voters with one vote each. That of the voters with five votes is abandoned. */
 function exchangeOneOfTwo(chain: TestChain): void {

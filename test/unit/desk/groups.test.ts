@@ -1,13 +1,13 @@
 /** Several groups of voters with the same questions, from the form to the tasks of each group. */
 import { strict as assert } from 'node:assert'
-import type { DraftContent } from '../../../desk/draft/content.ts'
-import { mistakesOf } from '../../../desk/draft/mistakes.ts'
-import { entriesOf } from '../../../desk/elections/poll.ts'
-import { TEXTS } from '../../../desk/texts/en.ts'
-import type { ElectionSummary } from '../../../ledger/index.ts'
-import { atADesk, PASSPHRASE } from '../../support/desk.ts'
-import { aDraftAtTheDesk, beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk-drafts.ts'
-import { recordOf } from '../../support/ledger-builders.ts'
+import type { DraftContent } from '../../../apps/desk/draft/content.ts'
+import { mistakesOf } from '../../../apps/desk/draft/mistakes.ts'
+import { entriesOf } from '../../../apps/desk/elections/poll.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import type { ElectionSummary } from '../../../core/ledger/index.ts'
+import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk, beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const NOW = Date.parse('2027-03-01T12:00Z')
 const GROUPS = { lists: 'several', groups: ' Athens \n\nPiraeus\r\nMarathon' }

@@ -2,12 +2,12 @@
 import { strict as assert } from 'node:assert'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { unwrap, utf8 } from '../../../base/index.ts'
-import { keptLetters } from '../../../desk/letters/kept.ts'
-import { entriesOf, tableOf, writeIssued, writeRoll } from '../../../office/voters/credentials.ts'
-import { issueHere } from '../../../office/voters/issue.ts'
-import { readVoterList } from '../../../office/voters/voter-list.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { keptLetters } from '../../../apps/desk/letters/kept.ts'
+import { entriesOf, tableOf, writeIssued, writeRoll } from '../../../apps/office/voters/credentials.ts'
+import { issueHere } from '../../../apps/office/voters/issue.ts'
+import { readVoterList } from '../../../apps/office/voters/voter-list.ts'
+import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const UUID = 'xVDErXArD7asnG'
 

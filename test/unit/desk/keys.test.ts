@@ -2,10 +2,10 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
-import { atADesk, PASSPHRASE } from '../../support/desk.ts'
-import { keyOf, privateKeyOf } from '../../support/ledger-builders.ts'
+import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
+import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 
 const plain = (name: string): Uint8Array => Buffer.from(`${toHex(privateKeyOf(name))}\n`)
 

@@ -1,12 +1,12 @@
 /** The languages of the desk: each has every text, and the pages use the chosen one. */
 import { strict as assert } from 'node:assert'
-import { textsFor, votersTexts } from '../../../desk/languages.ts'
-import { TEXTS as ENGLISH, type Texts } from '../../../desk/texts/en.ts'
-import { dateText, dayText } from '../../../desk/times.ts'
-import { visible } from '../../../office/report/html.ts'
-import { LANGUAGES } from '../../../pages/index.ts'
-import { ask, atADesk } from '../../support/desk.ts'
-import { aDraftAtTheDesk } from '../../support/desk-drafts.ts'
+import { textsFor, votersTexts } from '../../../apps/desk/languages.ts'
+import { TEXTS as ENGLISH, type Texts } from '../../../apps/desk/texts/en.ts'
+import { dateText, dayText } from '../../../apps/desk/times.ts'
+import { visible } from '../../../apps/office/html.ts'
+import { LANGUAGES } from '../../../apps/pages/index.ts'
+import { ask, atADesk } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
 
 const FACTS = { election: 'ELECTION', opens: 'OPENS', closes: 'CLOSES', page: 'PAGE', contact: 'CONTACT' }
 

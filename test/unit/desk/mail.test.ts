@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Browser, Reply } from '../../support/desk.ts'
-import { ELECTION as election, settingsOf, withMail } from '../../support/mail-desk.ts'
-import { refusal, type TestMailServer } from '../../support/mail-server.ts'
+import type { Browser, Reply } from '../../support/desk/desk.ts'
+import { ELECTION as election, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
+import { refusal, type TestMailServer } from '../../support/office/mail-server.ts'
 
 const LIST = `Name;E-mail
 Ada <b>;ada@athens.example

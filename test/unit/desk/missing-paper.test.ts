@@ -1,10 +1,10 @@
 /** Results that lack votes on paper, at the desk and in the report of a poll. */
 import { strict as assert } from 'node:assert'
+import { gapsOf } from '../../../apps/desk/afterwards/poll-result.ts'
+import { tasksOf } from '../../../apps/desk/tasks/index.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
 import type { Electorate } from '../../../client/index.ts'
-import { gapsOf } from '../../../desk/afterwards/poll-result.ts'
-import { tasksOf } from '../../../desk/tasks/index.ts'
-import { TEXTS } from '../../../desk/texts/en.ts'
-import { type ElectionRecord, electionCeremony } from '../../../ledger/index.ts'
+import { type ElectionRecord, electionCeremony } from '../../../core/ledger/index.ts'
 import {
   aChain,
   aDraft,
@@ -13,7 +13,7 @@ import {
   extend,
   keyOf,
   recordOf,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 const DRAFT = aDraft()
 

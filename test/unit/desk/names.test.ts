@@ -1,8 +1,8 @@
 /** Names and numbers in the languages of the desk. */
 import { strict as assert } from 'node:assert'
-import { shareText } from '../../../desk/afterwards/numbers.ts'
-import { textsFor } from '../../../desk/languages.ts'
-import { namesText } from '../../../desk/names.ts'
+import { shareText } from '../../../apps/desk/afterwards/numbers.ts'
+import { textsFor } from '../../../apps/desk/languages.ts'
+import { namesText } from '../../../apps/desk/names.ts'
 
 describe('the pages of the desk', () => {
   it('separate names by the comma of the language', async () => {

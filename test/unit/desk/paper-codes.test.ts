@@ -8,8 +8,8 @@ import {
   credentialSecret,
   paperCodeText,
   publicCredential,
-} from '../../../election/index.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
+} from '../../../core/election/index.ts'
+import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import {
   aDraft,
   aPreparation,
@@ -20,7 +20,7 @@ import {
   recordOf,
   seededRandom,
   signed,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 const DRAFT = aDraft({
   registrars: [keyOf('registrar 1')],

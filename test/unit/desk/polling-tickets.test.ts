@@ -2,11 +2,11 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
-import { exchangeUuid } from '../../../election/any/index.ts'
-import { publicCredentialsJson } from '../../../election/index.ts'
-import { atADesk, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
-import { aRoll, closeElection, extend, keyOf, recordOf } from '../../support/ledger-builders.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { exchangeUuid } from '../../../core/election/any/index.ts'
+import { publicCredentialsJson } from '../../../core/election/index.ts'
+import { atADesk, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import { aRoll, closeElection, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 import {
   aTicketStrike,
   credentialOf,
@@ -17,7 +17,7 @@ import {
   openTickets,
   TWO_OF_THREE,
   ticketOf,
-} from '../../support/ticket-builders.ts'
+} from '../../support/ledger/ticket-builders.ts'
 
 const PEOPLE = ['Ada', 'Ben', 'Cy']
 const REGISTRARS = { registrars: ['registrar 1', 'registrar 2'].map(keyOf) }

@@ -2,10 +2,10 @@
 import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fromHex, toHex, unwrap } from '../../../base/index.ts'
-import { findPeople, looksLikeCode } from '../../../desk/polling/search.ts'
-import { createBallot, credentialSecret, publicCredential } from '../../../election/index.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
+import { findPeople, looksLikeCode } from '../../../apps/desk/polling/search.ts'
+import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
+import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
+import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import {
   aDraft,
   aPreparation,
@@ -21,7 +21,7 @@ import {
   secretOf,
   seededRandom,
   signed,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 const DRAFT = aDraft({
   name: 'The <b>bridge</b>',

@@ -1,6 +1,6 @@
 /** The desk in Arabic: what must keep its order in a text from right to left. */
 import { strict as assert } from 'node:assert'
-import { ELECTION as election, settingsOf, withMail } from '../../support/mail-desk.ts'
+import { ELECTION as election, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
 
 describe('the desk from right to left', () => {
   it('sends voting codes whose groups keep their order', () =>

@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { startDesk } from '../../../desk/index.ts'
-import { aBrowser, ask, atADesk } from '../../support/desk.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { startDesk } from '../../../apps/desk/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aBrowser, ask, atADesk } from '../../support/desk/desk.ts'
 
 describe('the desk', () => {
   it('opens with the printed address, whose secret becomes a cookie for its pages alone', () =>

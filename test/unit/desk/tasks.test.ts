@@ -1,10 +1,10 @@
 /** What there is to do for an election, on the way from the draft to the result, with records of the ledger. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
-import { awaitedHtml } from '../../../desk/elections/tasks-page.ts'
-import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../desk/tasks/index.ts'
-import { TEXTS } from '../../../desk/texts/en.ts'
-import { electionCeremony } from '../../../ledger/index.ts'
+import { awaitedHtml } from '../../../apps/desk/elections/tasks-page.ts'
+import { type DeskFiles, type Situation, type Task, tasksOf } from '../../../apps/desk/tasks/index.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { electionCeremony } from '../../../core/ledger/index.ts'
 import {
   aChain,
   aDecryption,
@@ -17,9 +17,9 @@ import {
   keyOf,
   recordOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { aNewestChain } from '../../support/newest-chain.ts'
-import { rollChunksBy, rollSignatureBy } from '../../support/roll-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aNewestChain } from '../../support/ledger/newest-chain.ts'
+import { rollChunksBy, rollSignatureBy } from '../../support/ledger/roll-builders.ts'
 
 const DRAFT = aDraft()
 const FILES: DeskFiles = { hasDraft: true, isDraftComplete: true, isPrinted: false }

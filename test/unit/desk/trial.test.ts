@@ -1,12 +1,12 @@
 /** The preview and the trial run of a draft: what the desk serves for them, and the stand-in for the client. */
 import { strict as assert } from 'node:assert'
-import { TEXTS } from '../../../desk/texts/en.ts'
-import { TRIAL_CODE, trialElection } from '../../../desk/trial/draft.ts'
-import type { TrialFile } from '../../../pages/index.ts'
-import { createTrialVoter } from '../../../pages/trial/voter.ts'
-import { openOwnBallots } from '../../../pages/vote/receipts.ts'
-import { atADesk, type Browser } from '../../support/desk.ts'
-import { aDraftAtTheDesk, DRAFT, formFields } from '../../support/desk-drafts.ts'
+import { TEXTS } from '../../../apps/desk/texts/en.ts'
+import { TRIAL_CODE, trialElection } from '../../../apps/desk/trial/draft.ts'
+import type { TrialFile } from '../../../apps/pages/index.ts'
+import { createTrialVoter } from '../../../apps/pages/trial/voter.ts'
+import { openOwnBallots } from '../../../apps/pages/vote/receipts.ts'
+import { atADesk, type Browser } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk, DRAFT, formFields } from '../../support/desk/desk-drafts.ts'
 
 const NOW = Date.parse('2027-03-01T12:00Z')
 const MARK = 'Trial. Nothing here counts.'

@@ -3,10 +3,10 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../base/index.ts'
-import { differencesOf } from '../../../desk/voters/list.ts'
-import { publicCredentialsJson } from '../../../election/index.ts'
-import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk.ts'
+import { differencesOf } from '../../../apps/desk/voters/list.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { publicCredentialsJson } from '../../../core/election/index.ts'
+import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import {
   aDraft,
   aPreparation,
@@ -16,8 +16,8 @@ import {
   keyOf,
   recordOf,
   signed,
-} from '../../support/ledger-builders.ts'
-import { anXlsx } from '../../support/workbooks.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { anXlsx } from '../../support/office/workbooks.ts'
 
 const DRAFT = aDraft({
   name: 'The bridge',

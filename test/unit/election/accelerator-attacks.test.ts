@@ -1,6 +1,6 @@
 /** What whoever sends ballots can try with accelerators, performed; docs/accelerators.md says what comes of it. */
 import { strict as assert } from 'node:assert'
-import { concat, toHex, unwrap } from '../../../base/index.ts'
+import { concat, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   arithmetic,
   COORDINATES_BYTES,
@@ -17,19 +17,19 @@ import {
   pointsToHex,
   type Random,
   randomScalar,
-} from '../../../crypto/index.ts'
-import { withPlainBatch } from '../../../crypto/plain-batch.ts'
-import { drawWeights } from '../../../crypto/weights.ts'
-import { answerText, ballotText, intervalText } from '../../../election/answer-proofs.ts'
+} from '../../../core/crypto/index.ts'
+import { withPlainBatch } from '../../../core/crypto/plain-batch.ts'
+import { drawWeights } from '../../../core/crypto/weights.ts'
+import { answerText, ballotText, intervalText } from '../../../core/election/answer-proofs.ts'
 import {
   accelerateBallot,
   type Ballot,
   type BatchTools,
   verifyAccelerated,
   verifyBallot,
-} from '../../../election/index.ts'
-import { MAX_SEARCH_PASSES } from '../../../election/limits.ts'
-import { invert } from '../../../election/result.ts'
+} from '../../../core/election/index.ts'
+import { MAX_SEARCH_PASSES } from '../../../core/election/limits.ts'
+import { invert } from '../../../core/election/result.ts'
 import {
   anAcceleratedBallot,
   asSent,

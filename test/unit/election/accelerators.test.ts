@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert'
-import { equalBytes, unwrap } from '../../../base/index.ts'
+import { equalBytes, unwrap } from '../../../core/base/index.ts'
 import {
   arithmetic,
   COORDINATES_BYTES,
   encodePoint,
   MAX_BATCH_POINTS,
   multiply,
-} from '../../../crypto/index.ts'
-import { createPlainArithmetic } from '../../../crypto/plain-arithmetic.ts'
-import { acceleratorLayout } from '../../../election/accelerator.ts'
+} from '../../../core/crypto/index.ts'
+import { createPlainArithmetic } from '../../../core/crypto/plain-arithmetic.ts'
+import { acceleratorLayout } from '../../../core/election/accelerator.ts'
 import {
   accelerateBallot,
   acceleratorBytes,
@@ -21,13 +21,13 @@ import {
   verifyAccelerated,
   verifyBallot,
   verifySentBallots,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import {
   MAX_ACCELERATOR_BYTES,
   MAX_BATCH_BALLOTS,
   MAX_CHOICES,
   MAX_QUESTIONS,
-} from '../../../election/limits.ts'
+} from '../../../core/election/limits.ts'
 import {
   anAcceleratedBallot,
   asSent,

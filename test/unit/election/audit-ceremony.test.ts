@@ -4,14 +4,14 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { GENERATOR, pointFromHex, pointToHex } from '../../../crypto/index.ts'
-import { auditArchive } from '../../../election/index.ts'
-import { signMessage } from '../../../election/schnorr.ts'
-import { memberKeys } from '../../support/ceremony-builders.ts'
-import { archiveOf, aTalliedStage, presentAttempt } from '../../support/ceremony-stage.ts'
+import { GENERATOR, pointFromHex, pointToHex } from '../../../core/crypto/index.ts'
+import { auditArchive } from '../../../core/election/index.ts'
+import { signMessage } from '../../../core/election/schnorr.ts'
 import { type LooseFile, pack, rehashed, unpack } from '../../support/election/archive-files.ts'
 import { seeded } from '../../support/election/builders.ts'
 import { rememberingVerifier } from '../../support/election/remembering-verifier.ts'
+import { memberKeys } from '../../support/ledger/ceremony-builders.ts'
+import { archiveOf, aTalliedStage, presentAttempt } from '../../support/ledger/ceremony-stage.ts'
 
 interface ProofJson {
   challenge: string

@@ -1,15 +1,15 @@
 /** Audits with a file of hints: faster, and never with another outcome. */
 import { strict as assert } from 'node:assert'
-import { arithmetic, provideKernel } from '../../../crypto/points.ts'
+import { arithmetic, provideKernel } from '../../../core/crypto/points.ts'
 import {
   type AuditReport,
   ballotCount,
   createExaminer,
   createHintMaker,
   openAudit,
-} from '../../../election/audit/index.ts'
-import { auditArchive } from '../../../election/index.ts'
-import { sourceOf } from '../../../election/tar.ts'
+} from '../../../core/election/audit/index.ts'
+import { auditArchive } from '../../../core/election/index.ts'
+import { sourceOf } from '../../../core/election/tar.ts'
 import { pack, rehashed, unpack } from '../../support/election/archive-files.ts'
 import { aQuestion, seeded } from '../../support/election/builders.ts'
 import { aWholeElection } from '../../support/election/whole-election.ts'

@@ -8,9 +8,8 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { GENERATOR, pointFromHex, pointToHex } from '../../../crypto/index.ts'
-import { auditArchive } from '../../../election/index.ts'
-import { archiveOf, aTalliedStage } from '../../support/ceremony-stage.ts'
+import { GENERATOR, pointFromHex, pointToHex } from '../../../core/crypto/index.ts'
+import { auditArchive } from '../../../core/election/index.ts'
 import {
   inside,
   type Leaf,
@@ -23,6 +22,7 @@ import {
   withoutNode,
 } from '../../support/election/archive-files.ts'
 import { rememberingVerifier } from '../../support/election/remembering-verifier.ts'
+import { archiveOf, aTalliedStage } from '../../support/ledger/ceremony-stage.ts'
 
 const official = (name: string): readonly [string, () => Promise<Uint8Array>] => [
   name,

@@ -1,7 +1,13 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { unwrap } from '../../../base/index.ts'
-import { ballotCount, createExaminer, fileAt, openAudit, readFiles } from '../../../election/audit/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import {
+  ballotCount,
+  createExaminer,
+  fileAt,
+  openAudit,
+  readFiles,
+} from '../../../core/election/audit/index.ts'
 import {
   type AuditReport,
   auditArchive,
@@ -14,9 +20,9 @@ import {
   setupJson,
   trusteesJson,
   writeArchive,
-} from '../../../election/index.ts'
-import { MAX_AUDIT_PLACES } from '../../../election/limits.ts'
-import { sourceOf } from '../../../election/tar.ts'
+} from '../../../core/election/index.ts'
+import { MAX_AUDIT_PLACES } from '../../../core/election/limits.ts'
+import { sourceOf } from '../../../core/election/tar.ts'
 import {
   type LooseFile,
   pack,

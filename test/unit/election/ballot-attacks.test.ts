@@ -1,7 +1,7 @@
 /** T01 to T08 of the threat table, performed. */
 import { strict as assert } from 'node:assert'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { toBase64, toHex, unwrap } from '../../../base/index.ts'
+import { toBase64, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   encodePoint,
   GENERATOR,
@@ -12,8 +12,8 @@ import {
   type Point,
   pointsToHex,
   randomScalar,
-} from '../../../crypto/index.ts'
-import { ballotText, intervalText } from '../../../election/answer-proofs.ts'
+} from '../../../core/crypto/index.ts'
+import { ballotText, intervalText } from '../../../core/election/answer-proofs.ts'
 import {
   type Ballot,
   ballotId,
@@ -23,7 +23,7 @@ import {
   type Proof,
   parseBallot,
   verifyBallot,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import {
   aBallot,
   anElection,

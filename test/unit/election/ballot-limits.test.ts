@@ -1,7 +1,7 @@
 /** The limits of ballots, rolls and elections: at the limit and one past it. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
-import { encodePoint, GENERATOR, ORDER } from '../../../crypto/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { encodePoint, GENERATOR, ORDER } from '../../../core/crypto/index.ts'
 import {
   type Ballot,
   ballotJson,
@@ -11,7 +11,7 @@ import {
   parseBallot,
   parseElection,
   parsePublicCredentials,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import {
   MAX_BALLOT_BYTES,
   MAX_BALLOT_JSON,
@@ -22,7 +22,7 @@ import {
   MAX_ROLL_ENTRIES,
   MAX_ROLL_JSON,
   MAX_UUID_LENGTH,
-} from '../../../election/limits.ts'
+} from '../../../core/election/limits.ts'
 import { anElection, aQuestion } from '../../support/election/builders.ts'
 
 const point = encodePoint(GENERATOR)

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { toBase64, unwrap } from '../../../base/index.ts'
-import { ORDER, sha256 } from '../../../crypto/index.ts'
+import { toBase64, unwrap } from '../../../core/base/index.ts'
+import { ORDER, sha256 } from '../../../core/crypto/index.ts'
 import {
   type Ballot,
   ballotId,
@@ -11,8 +11,8 @@ import {
   parseBallot,
   tracker,
   verifyBallot,
-} from '../../../election/index.ts'
-import { MAX_BALLOT_BYTES, MAX_BALLOT_JSON } from '../../../election/limits.ts'
+} from '../../../core/election/index.ts'
+import { MAX_BALLOT_BYTES, MAX_BALLOT_JSON } from '../../../core/election/limits.ts'
 import {
   aBallot,
   anElection,

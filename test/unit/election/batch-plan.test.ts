@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert'
-import { arithmetic } from '../../../crypto/index.ts'
-import { ballotPlan, isRecord } from '../../../election/batch-plan.ts'
+import { arithmetic } from '../../../core/crypto/index.ts'
+import { ballotPlan, isRecord } from '../../../core/election/batch-plan.ts'
 import {
   createElection,
   type Election,
   type ElectionParameters,
   encodeBallot,
   type Question,
-} from '../../../election/index.ts'
-import { MAX_UUID_LENGTH } from '../../../election/limits.ts'
+} from '../../../core/election/index.ts'
+import { MAX_UUID_LENGTH } from '../../../core/election/limits.ts'
 import { anAcceleratedBallot, outcomes, TOOLS } from '../../support/election/accelerated.ts'
 import { anElection, aQuestion } from '../../support/election/builders.ts'
 

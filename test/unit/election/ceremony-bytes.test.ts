@@ -1,7 +1,7 @@
 /** The compact forms of what a ceremony's members send: one a value, and nothing in them can be changed unnoticed. */
 import { strict as assert } from 'node:assert'
-import { concat, type Result, toBigEndian, toHex, unwrap } from '../../../base/index.ts'
-import { modOrder, ORDER } from '../../../crypto/index.ts'
+import { concat, type Result, toBigEndian, toHex, unwrap } from '../../../core/base/index.ts'
+import { modOrder, ORDER } from '../../../core/crypto/index.ts'
 import {
   combinedCoefficients,
   createComplaint,
@@ -22,8 +22,8 @@ import {
   verifyCertificate,
   verifyMemberKey,
   verifyPublicPolynomial,
-} from '../../../election/index.ts'
-import { MAX_SHARE_BYTES, MAX_TRUSTEES } from '../../../election/limits.ts'
+} from '../../../core/election/index.ts'
+import { MAX_SHARE_BYTES, MAX_TRUSTEES } from '../../../core/election/limits.ts'
 import { seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 import { ceremonyMembers, honestShare, sharePlace } from '../../support/election/ceremony.ts'
 import { channelText, sealedTo, secretText } from '../../support/election/cheating-dealer.ts'

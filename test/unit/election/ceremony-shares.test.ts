@@ -1,6 +1,6 @@
 /** Shares that dealers send, right and wrong, and complaints about them, true and false. */
 import { strict as assert } from 'node:assert'
-import { concat, toHex, unwrap, utf8 } from '../../../base/index.ts'
+import { concat, toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import {
   GENERATOR,
   hashToScalar,
@@ -14,9 +14,9 @@ import {
   type Random,
   randomScalar,
   sha256,
-} from '../../../crypto/index.ts'
-import { coefficientsText } from '../../../election/ceremony/messages.ts'
-import { openMessage, sendMessage, shareWithin } from '../../../election/ceremony/share.ts'
+} from '../../../core/crypto/index.ts'
+import { coefficientsText } from '../../../core/election/ceremony/messages.ts'
+import { openMessage, sendMessage, shareWithin } from '../../../core/election/ceremony/share.ts'
 import {
   type Complaint,
   coefficientPoints,
@@ -27,7 +27,7 @@ import {
   judgeComplaint,
   openShare,
   polynomialAt,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import { seeded } from '../../support/election/builders.ts'
 import { ceremonyMembers, honestShare, sharePlace } from '../../support/election/ceremony.ts'
 import { channelText, sealedTo, secretText, signedText } from '../../support/election/cheating-dealer.ts'

@@ -1,7 +1,7 @@
 /** What members of a ceremony publish: keys, certificates, polynomials, and what becomes of them. */
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
-import { concat, toBigEndian } from '../../../base/index.ts'
+import { concat, toBigEndian } from '../../../core/base/index.ts'
 import {
   encodePoint,
   GENERATOR,
@@ -10,9 +10,9 @@ import {
   multiply,
   ORDER,
   type Point,
-} from '../../../crypto/index.ts'
-import { commitmentAt } from '../../../election/ceremony/coefficients.ts'
-import { certificateText, coefficientsText } from '../../../election/ceremony/messages.ts'
+} from '../../../core/crypto/index.ts'
+import { commitmentAt } from '../../../core/election/ceremony/coefficients.ts'
+import { certificateText, coefficientsText } from '../../../core/election/ceremony/messages.ts'
 import {
   ceremonyKeys,
   coefficientBytes,
@@ -31,9 +31,9 @@ import {
   verifyMemberKey,
   verifyPublicPolynomial,
   verifyTrustees,
-} from '../../../election/index.ts'
-import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES } from '../../../election/limits.ts'
-import { signMessage } from '../../../election/schnorr.ts'
+} from '../../../core/election/index.ts'
+import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES } from '../../../core/election/limits.ts'
+import { signMessage } from '../../../core/election/schnorr.ts'
 import { replaced, seeded } from '../../support/election/builders.ts'
 import { ceremonyMembers } from '../../support/election/ceremony.ts'
 

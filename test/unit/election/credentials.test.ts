@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap, utf8 } from '../../../base/index.ts'
-import { encodePoint, GENERATOR, IDENTITY, multiply, pointToHex } from '../../../crypto/index.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
+import { encodePoint, GENERATOR, IDENTITY, multiply, pointToHex } from '../../../core/crypto/index.ts'
 import {
   compareCredentials,
   createCredential,
@@ -12,8 +12,8 @@ import {
   publicCredential,
   publicCredentialsJson,
   type RollEntry,
-} from '../../../election/index.ts'
-import { MAX_TOTAL_WEIGHT } from '../../../election/limits.ts'
+} from '../../../core/election/index.ts'
+import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
 import { seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 
 const entry = (exponent: bigint, weight = 1n): RollEntry => ({

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
-import { GENERATOR, IDENTITY, pointToHex } from '../../../crypto/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { GENERATOR, IDENTITY, pointToHex } from '../../../core/crypto/index.ts'
 import {
   choiceCount,
   createElection,
@@ -10,8 +10,8 @@ import {
   parseElection,
   parseQuestions,
   questionsJson,
-} from '../../../election/index.ts'
-import { MAX_CHOICES, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../../../election/limits.ts'
+} from '../../../core/election/index.ts'
+import { MAX_CHOICES, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../../../core/election/limits.ts'
 import {
   anElection,
   aQuestion,

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { encodePoint, IDENTITY } from '../../../crypto/index.ts'
+import { encodePoint, IDENTITY } from '../../../core/crypto/index.ts'
 import {
   createCredential,
   createEnrolment,
@@ -7,7 +7,7 @@ import {
   type Enrolment,
   publicCredential,
   verifyEnrolment,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import { seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 
 const UUID = 'WnyhTPYF4WmyKH'

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
-import { followingEvent, hasPayload, nextEvent, parseEvent } from '../../../election/events.ts'
-import type { EventType } from '../../../election/types.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { followingEvent, hasPayload, nextEvent, parseEvent } from '../../../core/election/events.ts'
+import type { EventType } from '../../../core/election/types.ts'
 
 const hash = new Uint8Array(32).fill(171)
 const TYPES: readonly EventType[] = [

@@ -1,6 +1,6 @@
 /** Who can tell whose credential is whose after an exchange: a threshold of trustees, and nobody else. */
 import { strict as assert } from 'node:assert'
-import { equalBytes } from '../../../base/index.ts'
+import { equalBytes } from '../../../core/base/index.ts'
 import {
   decodePoint,
   encodePoints,
@@ -9,17 +9,23 @@ import {
   multiply,
   POINT_BYTES,
   randomScalar,
-} from '../../../crypto/index.ts'
+} from '../../../core/crypto/index.ts'
 import {
   createAnyElection,
   createExchangeBallot,
   createShuffle,
   exchangeQuestion,
   numbersRows,
-} from '../../../election/any/index.ts'
-import { type EncodedCiphertext, isNumbersAnswer, publicCredential } from '../../../election/index.ts'
+} from '../../../core/election/any/index.ts'
+import { type EncodedCiphertext, isNumbersAnswer, publicCredential } from '../../../core/election/index.ts'
 import { anElection, seeded } from '../../support/election/builders.ts'
-import { type CorruptTrustee, guesses, HUNCHES, type Seen, traces } from '../../support/exchange-spy.ts'
+import {
+  type CorruptTrustee,
+  guesses,
+  HUNCHES,
+  type Seen,
+  traces,
+} from '../../support/ledger/exchange-spy.ts'
 
 /** Three of four trustees can decrypt. The first three shuffle. */
 const [TRUSTEES, THRESHOLD] = [4, 3]

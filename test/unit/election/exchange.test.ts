@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { toHex, utf8 } from '../../../base/index.ts'
-import { decodePoint, GENERATOR, IDENTITY, multiplySecret, type Point } from '../../../crypto/index.ts'
+import { toHex, utf8 } from '../../../core/base/index.ts'
+import { decodePoint, GENERATOR, IDENTITY, multiplySecret, type Point } from '../../../core/crypto/index.ts'
 import {
   anyBallotProblems,
   createAnyElection,
@@ -12,8 +12,8 @@ import {
   exchangeUuid,
   groupOf,
   isNumbersAnswer,
-} from '../../../election/any/index.ts'
-import { isUuid, logInNonce, parsePublicCredentials, publicCredential } from '../../../election/index.ts'
+} from '../../../core/election/any/index.ts'
+import { isUuid, logInNonce, parsePublicCredentials, publicCredential } from '../../../core/election/index.ts'
 import { anElection, seeded } from '../../support/election/builders.ts'
 
 const ELECTION = 'WnyhTPYF4WmyKH'

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { bigEndian, concatAll, toBigEndian, unwrap } from '../../../base/index.ts'
-import { decodeCurvePoint } from '../../../crypto/group.ts'
-import { encodePoint, GENERATOR, IDENTITY, multiply, ORDER, type Point } from '../../../crypto/index.ts'
+import { bigEndian, concatAll, toBigEndian, unwrap } from '../../../core/base/index.ts'
+import { decodeCurvePoint } from '../../../core/crypto/group.ts'
+import { encodePoint, GENERATOR, IDENTITY, multiply, ORDER, type Point } from '../../../core/crypto/index.ts'
 import {
   createPartialDecryption,
   type EncryptedTally,
@@ -10,7 +10,7 @@ import {
   proveFactors,
   verifyFactors,
   verifyPartialDecryption,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import { seeded } from '../../support/election/builders.ts'
 import { aFalseDecryption } from '../../support/election/false-factors.ts'
 

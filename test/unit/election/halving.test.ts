@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { type Found, findWrong } from '../../../election/halving.ts'
-import { MAX_BATCH_BALLOTS, MAX_SEARCH_PASSES } from '../../../election/limits.ts'
+import { type Found, findWrong } from '../../../core/election/halving.ts'
+import { MAX_BATCH_BALLOTS, MAX_SEARCH_PASSES } from '../../../core/election/limits.ts'
 
 /** A search among items that say themselves whether they are right, and what it cost. */
 function search(

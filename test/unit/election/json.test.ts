@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { ORDER } from '../../../crypto/index.ts'
+import { ORDER } from '../../../core/crypto/index.ts'
 import {
   arrayShape,
   booleanShape,
@@ -12,8 +12,8 @@ import {
   optional,
   taggedShape,
   textShape,
-} from '../../../election/json.ts'
-import { hexShape, naturalShape, proofShape, scalarShape } from '../../../election/json-values.ts'
+} from '../../../core/election/json.ts'
+import { hexShape, naturalShape, proofShape, scalarShape } from '../../../core/election/json-values.ts'
 
 const PERSON = objectShape({
   name: textShape(10),

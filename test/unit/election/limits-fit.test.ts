@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { MAX_BATCH_POINTS } from '../../../crypto/index.ts'
+import { MAX_BATCH_POINTS } from '../../../core/crypto/index.ts'
 import {
   MAX_ACCELERATOR_POINTS,
   MAX_BALLOT_BYTES,
@@ -8,7 +8,7 @@ import {
   MAX_QUESTIONS,
   MAX_THRESHOLD_COEFFICIENTS,
   MAX_TRUSTEES,
-} from '../../../election/limits.ts'
+} from '../../../core/election/limits.ts'
 
 describe('the limits of an election', () => {
   it('fit each other', () => {

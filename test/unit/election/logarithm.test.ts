@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { arithmetic, GENERATOR, multiply, ORDER } from '../../../crypto/index.ts'
-import { MAX_TOTAL_WEIGHT } from '../../../election/limits.ts'
+import { arithmetic, GENERATOR, multiply, ORDER } from '../../../core/crypto/index.ts'
+import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
 
 const power = (exponent: bigint): ReturnType<typeof multiply> => multiply(GENERATOR, exponent)
 

@@ -1,9 +1,9 @@
 /** What a voter is told about a device that encrypted something else than it was asked for, in questions of all types. */
 import { strict as assert } from 'node:assert'
-import { bigEndian, toBigEndian, unwrap } from '../../../base/index.ts'
-import { decodePoint, encodePoint } from '../../../crypto/index.ts'
-import { encryptAnyBallot } from '../../../election/any/index.ts'
-import { encodeNumbers } from '../../../election/any/numbers.ts'
+import { bigEndian, toBigEndian, unwrap } from '../../../core/base/index.ts'
+import { decodePoint, encodePoint } from '../../../core/crypto/index.ts'
+import { encryptAnyBallot } from '../../../core/election/any/index.ts'
+import { encodeNumbers } from '../../../core/election/any/numbers.ts'
 import {
   type AnyAnswer,
   createAnyElection,
@@ -13,9 +13,9 @@ import {
   recorded,
   type UnsignedAnyBallot,
   verifyOpening,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import { anElection, aVoter, replaced, seeded } from '../../support/election/builders.ts'
-import { ALL_TYPES } from '../../support/mixing-builders.ts'
+import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
 
 const election = createAnyElection({ ...anElection(), questions: ALL_TYPES })
 const { publicCredential } = aVoter(anElection())

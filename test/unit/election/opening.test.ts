@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { concat, toBase64, toHex, unwrap } from '../../../base/index.ts'
-import { type Random, randomScalar } from '../../../crypto/index.ts'
+import { concat, toBase64, toHex, unwrap } from '../../../core/base/index.ts'
+import { type Random, randomScalar } from '../../../core/crypto/index.ts'
 import {
   type Ballot,
   ballotCommitment,
@@ -17,7 +17,7 @@ import {
   unsignedBallotJson,
   verifyBallot,
   verifyOpening,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import { aBallot, anElection, aVoter, replaced, seeded, signedBy } from '../../support/election/builders.ts'
 
 const election = anElection()

@@ -1,8 +1,8 @@
 /** Codes with which voters give up their credential to vote on paper, and the bytes that their proof covers. */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { unwrap } from '../../../base/index.ts'
-import { encodePoint, IDENTITY } from '../../../crypto/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { encodePoint, IDENTITY } from '../../../core/crypto/index.ts'
 import {
   createPaperCode,
   credentialSecret,
@@ -12,7 +12,7 @@ import {
   parsePaperCode,
   publicCredential,
   verifyPaperCode,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import { seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 
 const UUID = 'WnyhTPYF4WmyKH'

@@ -1,12 +1,12 @@
 /** Shuffles and their proofs. The tests with the official tool show that both sides understand them in the same way. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
-import { decodePoint, encodePoints, GENERATOR, modOrder, multiply } from '../../../crypto/index.ts'
-import { decodeNumbers, encodeNumbers } from '../../../election/any/numbers.ts'
-import { createShuffle } from '../../../election/mixnet/create-shuffle.ts'
-import { parseShuffle, type ShuffleProof, shuffleJson } from '../../../election/mixnet/shuffle.ts'
-import { shuffleProblem } from '../../../election/mixnet/verify-shuffle.ts'
-import type { EncodedCiphertext } from '../../../election/types.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { decodePoint, encodePoints, GENERATOR, modOrder, multiply } from '../../../core/crypto/index.ts'
+import { decodeNumbers, encodeNumbers } from '../../../core/election/any/numbers.ts'
+import { createShuffle } from '../../../core/election/mixnet/create-shuffle.ts'
+import { parseShuffle, type ShuffleProof, shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
+import { shuffleProblem } from '../../../core/election/mixnet/verify-shuffle.ts'
+import type { EncodedCiphertext } from '../../../core/election/types.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
 
 const SECRET = 77n

@@ -1,9 +1,9 @@
 /** A ballot with bytes that are not a point must not change the verdict on ballots that are verified with it. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
-import { encodePoint, GENERATOR, hashToScalar, multiply } from '../../../crypto/index.ts'
-import { ballotText, statementTexts } from '../../../election/answer-proofs.ts'
-import { type Ballot, type Proof, verifyBallots } from '../../../election/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { encodePoint, GENERATOR, hashToScalar, multiply } from '../../../core/crypto/index.ts'
+import { ballotText, statementTexts } from '../../../core/election/answer-proofs.ts'
+import { type Ballot, type Proof, verifyBallots } from '../../../core/election/index.ts'
 import {
   aBallot,
   anElection,

@@ -5,8 +5,8 @@ import {
   type NumbersQuestion,
   type StatedMethod,
   statedMethod,
-} from '../../../election/any/index.ts'
-import { METHODS } from '../../../election/counting/index.ts'
+} from '../../../core/election/any/index.ts'
+import { METHODS } from '../../../core/election/counting/index.ts'
 
 const asked = (extra?: string): NumbersQuestion => ({
   type: 'NonHomomorphic',

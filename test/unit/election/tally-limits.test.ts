@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
-import { encodePoint, GENERATOR, ORDER } from '../../../crypto/index.ts'
-import { parsePartialDecryption } from '../../../election/decryption.ts'
-import { parseOwned } from '../../../election/events.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { encodePoint, GENERATOR, ORDER } from '../../../core/crypto/index.ts'
+import { parsePartialDecryption } from '../../../core/election/decryption.ts'
+import { parseOwned } from '../../../core/election/events.ts'
 import {
   createTrusteeKey,
   decodePartialDecryption,
@@ -15,7 +15,7 @@ import {
   type TrusteeKind,
   tallyJson,
   trusteesJson,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import {
   MAX_CHOICES,
   MAX_DECRYPTION_BYTES,
@@ -24,10 +24,10 @@ import {
   MAX_TOTAL_WEIGHT,
   MAX_TRUSTEES,
   MAX_TRUSTEES_JSON,
-} from '../../../election/limits.ts'
-import { parseResult } from '../../../election/result.ts'
-import { parseTally } from '../../../election/tally.ts'
-import { thresholdProblems } from '../../../election/threshold.ts'
+} from '../../../core/election/limits.ts'
+import { parseResult } from '../../../core/election/result.ts'
+import { parseTally } from '../../../core/election/tally.ts'
+import { thresholdProblems } from '../../../core/election/threshold.ts'
 import { seeded } from '../../support/election/builders.ts'
 import { aCeremony } from '../../support/election/ceremony.ts'
 

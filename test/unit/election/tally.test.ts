@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
-import { IDENTITY } from '../../../crypto/index.ts'
-import { parsePartialDecryption } from '../../../election/decryption.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { IDENTITY } from '../../../core/crypto/index.ts'
+import { parsePartialDecryption } from '../../../core/election/decryption.ts'
 import {
   addBallots,
   addToTally,
@@ -24,10 +24,10 @@ import {
   tallyJson,
   verificationKeys,
   verifyPartialDecryption,
-} from '../../../election/index.ts'
-import { MAX_TOTAL_WEIGHT } from '../../../election/limits.ts'
-import { resultJson } from '../../../election/result.ts'
-import { differingCiphertexts, parseSizedTally, parseTally } from '../../../election/tally.ts'
+} from '../../../core/election/index.ts'
+import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
+import { resultJson } from '../../../core/election/result.ts'
+import { differingCiphertexts, parseSizedTally, parseTally } from '../../../core/election/tally.ts'
 import {
   aBallot,
   anElection,

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { unwrap } from '../../../base/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
 import {
   encodePoint,
   GENERATOR,
@@ -9,7 +9,7 @@ import {
   multiply,
   ORDER,
   pointToHex,
-} from '../../../crypto/index.ts'
+} from '../../../core/crypto/index.ts'
 import {
   createTrusteeKey,
   decodeTrusteeKey,
@@ -22,8 +22,8 @@ import {
   verificationKeys,
   verifyTrusteeKey,
   verifyTrustees,
-} from '../../../election/index.ts'
-import { trusteesProblems } from '../../../election/trustees.ts'
+} from '../../../core/election/index.ts'
+import { trusteesProblems } from '../../../core/election/trustees.ts'
 import { unpack } from '../../support/election/archive-files.ts'
 import { replaced, seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 import { aCeremony, type CeremonyOptions } from '../../support/election/ceremony.ts'

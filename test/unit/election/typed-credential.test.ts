@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
-import { createCredential, parseCredential } from '../../../election/index.ts'
-import { seededRandom } from '../../support/ledger-builders.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { createCredential, parseCredential } from '../../../core/election/index.ts'
+import { seededRandom } from '../../support/ledger/ledger-builders.ts'
 
 const CREDENTIAL = 'fCxoE-Hdmx2H-gSsbX-ug1vgc'
 

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { coarserWeights, readableVotes, weightGroups } from '../../../election/index.ts'
+import { coarserWeights, readableVotes, weightGroups } from '../../../core/election/index.ts'
 
 /** A small generator of numbers, the same in every run. */
 function numbers(seed: number): (max: number) => number {

@@ -9,11 +9,15 @@ import {
   type EntryReceipt,
   receiptProblem,
 } from '../../../client/index.ts'
-import { createCredential } from '../../../election/index.ts'
+import { createCredential } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { anEnrolmentDesk, DESK_ELECTION, type TestDesk } from '../../support/enrolment-desk.ts'
-import { anIdentityProvider, type IdentityProvider, logInByForm } from '../../support/identity-provider.ts'
-import { anOpenEntry } from '../../support/log-in-entries.ts'
+import { anEnrolmentDesk, DESK_ELECTION, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
+import {
+  anIdentityProvider,
+  type IdentityProvider,
+  logInByForm,
+} from '../../support/enrolment/identity-provider.ts'
+import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
 
 const VOTERS = `name,email,number
 Ada Nguyen,ada@athens.example,1

@@ -2,34 +2,34 @@
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { toHex, unwrap, utf8 } from '../../../base/index.ts'
+import { type CastState, readCastStates } from '../../../apps/enrolment/caster.ts'
+import { writeEvidence } from '../../../apps/enrolment/evidence.ts'
+import { readFacts } from '../../../apps/enrolment/facts.ts'
+import { type Merged, mergeEvidence } from '../../../apps/enrolment/merge.ts'
+import { readVoterList } from '../../../apps/office/index.ts'
 import type { Client, Entry, PreparedLogIn } from '../../../client/index.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import {
   ballotId,
   compareCredentials,
   credentialSecret,
   publicCredential,
   type RollEntry,
-} from '../../../election/index.ts'
-import { type CastState, readCastStates } from '../../../enrolment/caster.ts'
-import { writeEvidence } from '../../../enrolment/evidence.ts'
-import { readFacts } from '../../../enrolment/facts.ts'
-import { type Merged, mergeEvidence } from '../../../enrolment/merge.ts'
-import type { ElectionDraft } from '../../../ledger/index.ts'
-import { readVoterList } from '../../../office/index.ts'
+} from '../../../core/election/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
-import { aHub, aPeer, viewOf } from '../../support/certified-peers.ts'
-import { createClient } from '../../support/client.ts'
-import { aDeskKey, anEnrolmentDesk, type TestDesk } from '../../support/enrolment-desk.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aHub, aPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
+import { aDeskKey, anEnrolmentDesk, type TestDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { anIdentityProvider, type IdentityProvider } from '../../support/enrolment/identity-provider.ts'
 import {
   aChainWithExchanges,
   anExchangeDraft,
   ENROLLED,
   exchangedBy,
-} from '../../support/exchange-builders.ts'
-import { anIdentityProvider, type IdentityProvider } from '../../support/identity-provider.ts'
-import { aPreparation, extend, privateKeyOf, type TestChain } from '../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+} from '../../support/ledger/exchange-builders.ts'
+import { aPreparation, extend, privateKeyOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 
 const SINGLE = anExchangeDraft(0)
 const DOUBLE = anExchangeDraft(1, { weight: 2n })

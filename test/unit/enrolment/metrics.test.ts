@@ -2,12 +2,12 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { freePorts } from '../../../cli/ports.ts'
-import { anEnrolmentDesk } from '../../support/enrolment-desk.ts'
-import { anIdentityProvider } from '../../support/identity-provider.ts'
-import { anOpenEntry } from '../../support/log-in-entries.ts'
-import { memoryDatabase } from '../../support/memory-database.ts'
-import { ROOT } from '../../support/source-files.ts'
+import { freePorts } from '../../../apps/cli/ports.ts'
+import { anEnrolmentDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { anIdentityProvider } from '../../support/enrolment/identity-provider.ts'
+import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
+import { ROOT } from '../../support/source/source-files.ts'
+import { memoryDatabase } from '../../support/storage/memory-database.ts'
 
 const DAY_MS = 86_400_000
 

@@ -1,9 +1,9 @@
 /** Finding the person of a log-in on the list of voters. */
 import { strict as assert } from 'node:assert'
-import { unwrap, utf8 } from '../../../base/index.ts'
-import { CLAIM_LENGTH_MAX } from '../../../enrolment/limits.ts'
-import { type Listed, People } from '../../../enrolment/people.ts'
-import { readVoterList } from '../../../office/voters/voter-list.ts'
+import { CLAIM_LENGTH_MAX } from '../../../apps/enrolment/limits.ts'
+import { type Listed, People } from '../../../apps/enrolment/people.ts'
+import { readVoterList } from '../../../apps/office/voters/voter-list.ts'
+import { unwrap, utf8 } from '../../../core/base/index.ts'
 
 const LIST = unwrap(readVoterList(utf8('name,email\nKim Berg,kim@uni.example\nMal Roth,mal@uni.example\n')))
 

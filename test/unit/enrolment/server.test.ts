@@ -3,9 +3,9 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { request } from 'node:https'
 import { join } from 'node:path'
-import { freePorts } from '../../../cli/ports.ts'
-import { anEnrolmentDesk } from '../../support/enrolment-desk.ts'
-import { ROOT } from '../../support/source-files.ts'
+import { freePorts } from '../../../apps/cli/ports.ts'
+import { anEnrolmentDesk } from '../../support/enrolment/enrolment-desk.ts'
+import { ROOT } from '../../support/source/source-files.ts'
 
 const [certificate, certificateKey] = ['local.pem', 'local.key'].map((name) =>
   join(ROOT, 'test/fixtures/certificates', name),

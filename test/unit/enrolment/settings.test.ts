@@ -2,11 +2,11 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap, utf8 } from '../../../base/index.ts'
-import { People, type PersonRule } from '../../../enrolment/people.ts'
-import { parseSettings } from '../../../enrolment/settings.ts'
-import { readVoterList } from '../../../office/index.ts'
-import { ROOT } from '../../support/source-files.ts'
+import { People, type PersonRule } from '../../../apps/enrolment/people.ts'
+import { parseSettings } from '../../../apps/enrolment/settings.ts'
+import { readVoterList } from '../../../apps/office/index.ts'
+import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { ROOT } from '../../support/source/source-files.ts'
 
 const FILE = `election: ENroLmentE1ect
 genesis: genesis.json

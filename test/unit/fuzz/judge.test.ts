@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { inputOf } from '../../fuzz/inputs.ts'
 import { judge } from '../../fuzz/judge.ts'
 import { BAD_DECODERS } from '../../support/fuzz/bad-decoders.ts'

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
-import { sha256 } from '../../../crypto/index.ts'
-import { decodeAmendments, encodeAmendments } from '../../../ledger/amendments.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { decodeAmendments, encodeAmendments } from '../../../core/ledger/governance/amendments.ts'
 import {
   type Amending,
   checkTransaction,
@@ -21,9 +21,9 @@ import {
   validatorsAt,
   validatorsRoot,
   verifyGovernance,
-} from '../../../ledger/index.ts'
-import { evidenceAgainst } from '../../support/evidence-builders.ts'
-import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/governance-builders.ts'
+} from '../../../core/ledger/index.ts'
+import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
+import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
   aDraft,
@@ -33,8 +33,8 @@ import {
   keyOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/refusals.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
 
 const NOTICE = 3
 

@@ -1,7 +1,7 @@
 /** Attacks on elections that the ledger answers, each named by its number in docs/threat-model.md. */
 import { strict as assert } from 'node:assert'
-import { compareBytes, unwrap } from '../../../base/index.ts'
-import { ORDER, sha256 } from '../../../crypto/index.ts'
+import { compareBytes, unwrap } from '../../../core/base/index.ts'
+import { ORDER, sha256 } from '../../../core/crypto/index.ts'
 import {
   type Ballot,
   ballotId,
@@ -10,7 +10,7 @@ import {
   encodePartialDecryption,
   type PartialDecryption,
   parseBallot,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import {
   buildBlock,
   checkTransaction,
@@ -19,7 +19,7 @@ import {
   type RejectionCode,
   type Transaction,
   verifyTransaction,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import {
   aBallot,
   aChain,
@@ -38,8 +38,8 @@ import {
   recordOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { assertLastRefused, forgedBlock } from '../../support/refusals.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { assertLastRefused, forgedBlock } from '../../support/ledger/refusals.ts'
 
 const YES = [[1, 0]]
 const NO = [[0, 1]]

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { compareBytes, toHex, unwrap } from '../../../base/index.ts'
-import { sha256 } from '../../../crypto/index.ts'
-import { ballotId } from '../../../election/index.ts'
-import { blockRoom } from '../../../ledger/block.ts'
+import { compareBytes, toHex, unwrap } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { ballotId } from '../../../core/election/index.ts'
+import { blockRoom } from '../../../core/ledger/blocks/block.ts'
 import {
   type Block,
   type BlockHeader,
@@ -20,13 +20,13 @@ import {
   type Transaction,
   transactionsRoot,
   validatorsRoot,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import {
   CHUNK_ENTRIES,
   MAX_BLOCK_BYTES,
   MAX_BLOCK_POINTS,
   MAX_BLOCK_TRANSACTIONS,
-} from '../../../ledger/limits.ts'
+} from '../../../core/ledger/limits.ts'
 import {
   aBallot,
   aChain,
@@ -42,7 +42,7 @@ import {
   recordOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 const SOON = 50
 

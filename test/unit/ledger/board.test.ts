@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import {
   type ArchiveEntry,
   auditArchive,
@@ -7,8 +7,8 @@ import {
   compareArchives,
   payloadHash,
   writeArchive,
-} from '../../../election/index.ts'
-import { archiveTimestamp, boardEntries, boardIds } from '../../../ledger/index.ts'
+} from '../../../core/election/index.ts'
+import { archiveTimestamp, boardEntries, boardIds } from '../../../core/ledger/index.ts'
 import {
   aBallot,
   aChain,
@@ -21,7 +21,7 @@ import {
   extend,
   recordOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 async function boardOf(chain: TestChain, uuid: string): Promise<readonly ArchiveEntry[]> {
   const entries: ArchiveEntry[] = []

@@ -6,7 +6,7 @@
  * a polynomial of its own that gives such a key.
  */
 import { strict as assert } from 'node:assert'
-import { concat, equalBytes } from '../../../base/index.ts'
+import { concat, equalBytes } from '../../../core/base/index.ts'
 import {
   encodePoint,
   GENERATOR,
@@ -14,17 +14,22 @@ import {
   type Point,
   type Random,
   randomScalar,
-} from '../../../crypto/index.ts'
-import { coefficientBytes, coefficientPoints } from '../../../election/index.ts'
-import { atDeadline, newCeremony, withPart } from '../../../ledger/ceremony.ts'
+} from '../../../core/crypto/index.ts'
+import { coefficientBytes, coefficientPoints } from '../../../core/election/index.ts'
+import { atDeadline, newCeremony, withPart } from '../../../core/ledger/ceremony/ceremony.ts'
 import {
   allTrustees,
   type Ceremony,
   type CeremonyMember,
   commitmentTo,
   type ElectionDraft,
-} from '../../../ledger/index.ts'
-import { aDraft, GENESIS_TIME, seededRandom, thresholdTrustees } from '../../support/ledger-builders.ts'
+} from '../../../core/ledger/index.ts'
+import {
+  aDraft,
+  GENESIS_TIME,
+  seededRandom,
+  thresholdTrustees,
+} from '../../support/ledger/ledger-builders.ts'
 
 /** The rules of one series of ceremonies. */
 interface Rules {

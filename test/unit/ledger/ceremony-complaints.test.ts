@@ -1,11 +1,16 @@
 /** A complaint proves what was received: the ledger opens that one share and convicts the dealer or the accuser (T18). */
 import { strict as assert } from 'node:assert'
-import { concat, toHex, unwrap } from '../../../base/index.ts'
-import { encodePoint, GENERATOR, multiply } from '../../../crypto/index.ts'
-import { createComplaint, decodeShare, encodeComplaint } from '../../../election/index.ts'
-import { proveShare, type Transaction, type TransactionOf, type Unsigned } from '../../../ledger/index.ts'
-import { memberKeys } from '../../support/ceremony-builders.ts'
-import { stepBy } from '../../support/ceremony-forgeries.ts'
+import { concat, toHex, unwrap } from '../../../core/base/index.ts'
+import { encodePoint, GENERATOR, multiply } from '../../../core/crypto/index.ts'
+import { createComplaint, decodeShare, encodeComplaint } from '../../../core/election/index.ts'
+import {
+  proveShare,
+  type Transaction,
+  type TransactionOf,
+  type Unsigned,
+} from '../../../core/ledger/index.ts'
+import { memberKeys } from '../../support/ledger/ceremony-builders.ts'
+import { stepBy } from '../../support/ledger/ceremony-forgeries.ts'
 import {
   aCopyOf,
   aStage,
@@ -29,9 +34,9 @@ import {
   stageCeremony,
   stageRecord,
   vote,
-} from '../../support/ceremony-stage.ts'
-import { extend, keyOf, seededRandom, signed } from '../../support/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/refusals.ts'
+} from '../../support/ledger/ceremony-stage.ts'
+import { extend, keyOf, seededRandom, signed } from '../../support/ledger/ledger-builders.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
 
 const [ADA, BOB, CAT] = ['trustee 1', 'trustee 2', 'trustee 3'] as const
 type Complaint = TransactionOf<'ceremonyComplaint'>

@@ -1,8 +1,8 @@
 /** Who does not do its part until the deadline of a step is left out by name, and the others begin again without it. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap, utf8 } from '../../../base/index.ts'
-import { loadState, missingTrusteeParts, stateRoot } from '../../../ledger/index.ts'
-import { MAX_CEREMONY_STEP_MS, MAX_REASON_BYTES, MAX_TRUSTEES } from '../../../ledger/limits.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
+import { loadState, missingTrusteeParts, stateRoot } from '../../../core/ledger/index.ts'
+import { MAX_CEREMONY_STEP_MS, MAX_REASON_BYTES, MAX_TRUSTEES } from '../../../core/ledger/limits.ts'
 import {
   aCopyOf,
   aStage,
@@ -20,9 +20,9 @@ import {
   stageCeremony,
   stageRecord,
   vote,
-} from '../../support/ceremony-stage.ts'
-import { extend, GENESIS_TIME, keyOf } from '../../support/ledger-builders.ts'
-import { assertLastRefused } from '../../support/refusals.ts'
+} from '../../support/ledger/ceremony-stage.ts'
+import { extend, GENESIS_TIME, keyOf } from '../../support/ledger/ledger-builders.ts'
+import { assertLastRefused } from '../../support/ledger/refusals.ts'
 
 const STEPS = ['certificates', 'commitments', 'dealings', 'keys'] as const
 const SILENCE = {

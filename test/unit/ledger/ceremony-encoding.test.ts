@@ -9,9 +9,9 @@ import {
   ListCompositeType,
   UintNumberType,
 } from '@chainsafe/ssz'
-import { concat, toHex, unwrap } from '../../../base/index.ts'
-import { sha256 } from '../../../crypto/index.ts'
-import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../../../ledger/ceremony-ssz.ts'
+import { concat, toHex, unwrap } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../../../core/ledger/ceremony/ceremony-ssz.ts'
 import {
   buildBlock,
   type Ceremony,
@@ -19,16 +19,16 @@ import {
   loadState,
   proveShare,
   sharesRoot,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import {
   MAX_BLOCK_POINTS,
   MAX_CEREMONY_BYTES,
   MAX_COEFFICIENTS,
   MAX_TRUSTEES,
   TRUSTEES_DEPTH,
-} from '../../../ledger/limits.ts'
-import { isInList } from '../../../ledger/merkle.ts'
-import { stepBy } from '../../support/ceremony-forgeries.ts'
+} from '../../../core/ledger/limits.ts'
+import { isInList } from '../../../core/ledger/proofs/merkle.ts'
+import { stepBy } from '../../support/ledger/ceremony-forgeries.ts'
 import {
   aCopyOf,
   aStage,
@@ -39,9 +39,9 @@ import {
   playTo,
   presentAttempt,
   stageCeremony,
-} from '../../support/ceremony-stage.ts'
-import { extend, inputsOf, keyOf } from '../../support/ledger-builders.ts'
-import { executeForged } from '../../support/refusals.ts'
+} from '../../support/ledger/ceremony-stage.ts'
+import { extend, inputsOf, keyOf } from '../../support/ledger/ledger-builders.ts'
+import { executeForged } from '../../support/ledger/refusals.ts'
 
 const BYTES32 = new ByteVectorType(32)
 const [UINT8, UINT16, UINT64] = [1, 2, 8].map((bytes) => new UintNumberType(bytes as 1 | 2 | 8)) as [

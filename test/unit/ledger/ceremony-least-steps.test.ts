@@ -3,11 +3,11 @@
  * nobody whose time it took.
  */
 import { strict as assert } from 'node:assert'
-import { blockRoom } from '../../../ledger/block.ts'
-import { atDeadline, awaitedPlaces, newCeremony, withPart } from '../../../ledger/ceremony.ts'
-import { leastStepMs } from '../../../ledger/ceremony-time.ts'
-import type { Ceremony, CeremonyMember, Transaction } from '../../../ledger/index.ts'
-import { MAX_TRUSTEES, POLYNOMIAL_OVERHEAD_BYTES } from '../../../ledger/limits.ts'
+import { blockRoom } from '../../../core/ledger/blocks/block.ts'
+import { atDeadline, awaitedPlaces, newCeremony, withPart } from '../../../core/ledger/ceremony/ceremony.ts'
+import { leastStepMs } from '../../../core/ledger/ceremony/ceremony-time.ts'
+import type { Ceremony, CeremonyMember, Transaction } from '../../../core/ledger/index.ts'
+import { MAX_TRUSTEES, POLYNOMIAL_OVERHEAD_BYTES } from '../../../core/ledger/limits.ts'
 import {
   aStage,
   assertOpens,
@@ -20,10 +20,16 @@ import {
   playTo,
   stageCeremony,
   stageRecord,
-} from '../../support/ceremony-stage.ts'
-import { aChainUpgradedAt, anUpgradedChain } from '../../support/governance-builders.ts'
-import { aDraft, aGenesis, extend, type TestChain, thresholdTrustees } from '../../support/ledger-builders.ts'
-import { assertLastRefused } from '../../support/refusals.ts'
+} from '../../support/ledger/ceremony-stage.ts'
+import { aChainUpgradedAt, anUpgradedChain } from '../../support/ledger/governance-builders.ts'
+import {
+  aDraft,
+  aGenesis,
+  extend,
+  type TestChain,
+  thresholdTrustees,
+} from '../../support/ledger/ledger-builders.ts'
+import { assertLastRefused } from '../../support/ledger/refusals.ts'
 
 const { parameters } = aGenesis()
 /** The minimum for a few trustees. */

@@ -1,7 +1,7 @@
 /** Mandatory trustees in the ceremony: they commit and reveal in every attempt, nobody passes for the owner of another's key, and they are waited for. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
-import type { CeremonyStep, Transaction, Unsigned } from '../../../ledger/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import type { CeremonyStep, Transaction, Unsigned } from '../../../core/ledger/index.ts'
 import {
   aCopyOf,
   aStage,
@@ -17,15 +17,15 @@ import {
   presentAttempt,
   stageCeremony,
   stageRecord,
-} from '../../support/ceremony-stage.ts'
+} from '../../support/ledger/ceremony-stage.ts'
 import {
   extend,
   keyOf,
   mandatoryCommitmentBy,
   mandatoryKeyBy,
   signed,
-} from '../../support/ledger-builders.ts'
-import { assertRefused } from '../../support/refusals.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { assertRefused } from '../../support/ledger/refusals.ts'
 
 const [ADA, BOB, CAT] = ['trustee 1', 'trustee 2', 'trustee 3'] as const
 const PARTS = ['commitments', 'dealings'] as const

@@ -1,13 +1,13 @@
 /** Everything that the ledger refuses of a ceremony's steps, each with its code, whoever is asked first. */
 import { strict as assert } from 'node:assert'
-import { concat, toHex } from '../../../base/index.ts'
-import { encodePoint, GENERATOR, IDENTITY, type Point } from '../../../crypto/index.ts'
+import { concat, toHex } from '../../../core/base/index.ts'
+import { encodePoint, GENERATOR, IDENTITY, type Point } from '../../../core/crypto/index.ts'
 import {
   coefficientPoints,
   createMemberKey,
   encodeMemberKey,
   encodeTrusteeCertificate,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import {
   type CeremonyStep,
   checkTransaction,
@@ -16,8 +16,9 @@ import {
   executeBlock,
   type Transaction,
   type Unsigned,
-} from '../../../ledger/index.ts'
-import { MAX_POLYNOMIAL_BYTES, MAX_SHARE_BYTES, MAX_TRUSTEES } from '../../../ledger/limits.ts'
+} from '../../../core/ledger/index.ts'
+import { MAX_POLYNOMIAL_BYTES, MAX_SHARE_BYTES, MAX_TRUSTEES } from '../../../core/ledger/limits.ts'
+import { TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 import {
   certificateBy,
   commitmentBy,
@@ -25,7 +26,7 @@ import {
   memberKeys,
   memberPolynomial,
   memberShare,
-} from '../../support/ceremony-builders.ts'
+} from '../../support/ledger/ceremony-builders.ts'
 import {
   type CertificateChanges,
   certificateOf,
@@ -34,7 +35,7 @@ import {
   keyWith,
   revealed,
   stepBy,
-} from '../../support/ceremony-forgeries.ts'
+} from '../../support/ledger/ceremony-forgeries.ts'
 import {
   aCopyOf,
   aStage,
@@ -49,10 +50,16 @@ import {
   playTo,
   presentAttempt,
   stageCeremony,
-} from '../../support/ceremony-stage.ts'
-import { TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
-import { aChain, extend, inputsOf, keyOf, seededRandom, signed } from '../../support/ledger-builders.ts'
-import { assertLastRefused, assertRefused, forgedBlock } from '../../support/refusals.ts'
+} from '../../support/ledger/ceremony-stage.ts'
+import {
+  aChain,
+  extend,
+  inputsOf,
+  keyOf,
+  seededRandom,
+  signed,
+} from '../../support/ledger/ledger-builders.ts'
+import { assertLastRefused, assertRefused, forgedBlock } from '../../support/ledger/refusals.ts'
 
 const [ADA, BOB, CAT] = ['trustee 1', 'trustee 2', 'trustee 3'] as const
 const STEPS = ['certificates', 'commitments', 'dealings', 'keys'] as const

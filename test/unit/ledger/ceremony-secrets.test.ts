@@ -1,10 +1,15 @@
 /** Nobody's secret is anywhere in what a network sends, stores and exports: searched as bytes and as text. */
 import { strict as assert } from 'node:assert'
-import { toBigEndian, toHex, utf8 } from '../../../base/index.ts'
-import { modOrder } from '../../../crypto/index.ts'
-import { polynomialAt } from '../../../election/index.ts'
-import { encodeBlock, proveCeremony, proveRecord } from '../../../ledger/index.ts'
-import { type Attempt, memberKeys, memberPolynomial, memberShare } from '../../support/ceremony-builders.ts'
+import { toBigEndian, toHex, utf8 } from '../../../core/base/index.ts'
+import { modOrder } from '../../../core/crypto/index.ts'
+import { polynomialAt } from '../../../core/election/index.ts'
+import { encodeBlock, proveCeremony, proveRecord } from '../../../core/ledger/index.ts'
+import {
+  type Attempt,
+  memberKeys,
+  memberPolynomial,
+  memberShare,
+} from '../../support/ledger/ceremony-builders.ts'
 import {
   archiveOf,
   aStage,
@@ -18,8 +23,8 @@ import {
   presentAttempt,
   stageCeremony,
   vote,
-} from '../../support/ceremony-stage.ts'
-import { trusteeScalar } from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ceremony-stage.ts'
+import { trusteeScalar } from '../../support/ledger/ledger-builders.ts'
 
 /** All secrets of an attempt, each with what it is. */
 function secretsOf(at: Attempt): ReadonlyMap<string, bigint> {

@@ -1,13 +1,13 @@
 /** Decrypting with shares of a ceremony: any threshold, never more, never early, and a wrong one is named. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
-import { modOrder, ORDER } from '../../../crypto/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { modOrder, ORDER } from '../../../core/crypto/index.ts'
 import {
   createPartialDecryption,
   decodePartialDecryption,
   decodeTally,
   encodePartialDecryption,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import {
   allTrustees,
   type ElectionDraft,
@@ -16,8 +16,8 @@ import {
   placeOfOwner,
   type Transaction,
   verifyTransaction,
-} from '../../../ledger/index.ts'
-import { commitmentBy, dealingBy, keyBy, memberShare } from '../../support/ceremony-builders.ts'
+} from '../../../core/ledger/index.ts'
+import { commitmentBy, dealingBy, keyBy, memberShare } from '../../support/ledger/ceremony-builders.ts'
 import {
   aCopyOf,
   aStage,
@@ -31,7 +31,7 @@ import {
   stageCeremony,
   stageRecord,
   vote,
-} from '../../support/ceremony-stage.ts'
+} from '../../support/ledger/ceremony-stage.ts'
 import {
   aBallot,
   aDecryption,
@@ -50,8 +50,8 @@ import {
   seededRandom,
   signed,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/refusals.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
 
 const [ADA, BOB, CAT, DAN] = [1, 2, 3, 4].map((i) => `trustee ${i}`) as [string, string, string, string]
 

@@ -1,16 +1,16 @@
 /** One number says how many trustees decrypt: the draft's. Everything else has it from there (T21). */
 import { strict as assert } from 'node:assert'
-import { canCombine, type TrusteeKind } from '../../../election/index.ts'
-import { contextOf, missingDecryptions } from '../../../ledger/index.ts'
-import { areDecryptionsComplete, trusteesOf } from '../../../ledger/trustees.ts'
+import { canCombine, type TrusteeKind } from '../../../core/election/index.ts'
+import { areDecryptionsComplete, trusteesOf } from '../../../core/ledger/elections/trustees.ts'
+import { contextOf, missingDecryptions } from '../../../core/ledger/index.ts'
 import {
   aStage,
   type CeremonyStage,
   playTo,
   stageCeremony,
   stageRecord,
-} from '../../support/ceremony-stage.ts'
-import { SOURCE_FOLDERS, sourceFiles } from '../../support/source-files.ts'
+} from '../../support/ledger/ceremony-stage.ts'
+import { SOURCE_FOLDERS, sourceFiles } from '../../support/source/source-files.ts'
 
 /** A finished ceremony beside a mandatory trustee. */
 function finished(size: number, threshold: number): CeremonyStage {

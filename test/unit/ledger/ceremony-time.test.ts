@@ -1,8 +1,8 @@
 /** Time in a ceremony: members who waste it leave the others enough, and time in which the network stood still blames nobody. */
 import { strict as assert } from 'node:assert'
-import { atDeadline, awaitedPlaces, newCeremony, withPart } from '../../../ledger/ceremony.ts'
-import { countedMs } from '../../../ledger/ceremony-time.ts'
-import type { Ceremony, CeremonyMember, CeremonyStep, ElectionDraft } from '../../../ledger/index.ts'
+import { atDeadline, awaitedPlaces, newCeremony, withPart } from '../../../core/ledger/ceremony/ceremony.ts'
+import { countedMs } from '../../../core/ledger/ceremony/ceremony-time.ts'
+import type { Ceremony, CeremonyMember, CeremonyStep, ElectionDraft } from '../../../core/ledger/index.ts'
 import {
   aStage,
   type CeremonyStage,
@@ -13,8 +13,8 @@ import {
   playTo,
   stageCeremony,
   stageRecord,
-} from '../../support/ceremony-stage.ts'
-import { aDraft, extend, GENESIS_TIME, thresholdTrustees } from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ceremony-stage.ts'
+import { aDraft, extend, GENESIS_TIME, thresholdTrustees } from '../../support/ledger/ledger-builders.ts'
 
 const ZEROS = new Uint8Array(32)
 const PART: Readonly<Record<Exclude<CeremonyStep, 'done'>, Omit<CeremonyMember, 'place'>>> = {

@@ -1,8 +1,16 @@
 /** The key ceremony when all goes well, in blocks of any size, after any restart. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
-import { encodePoint, GENERATOR, IDENTITY, modOrder, multiply, pointToHex } from '../../../crypto/index.ts'
-import { trusteesJson, verifyTrustees } from '../../../election/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import {
+  encodePoint,
+  GENERATOR,
+  IDENTITY,
+  modOrder,
+  multiply,
+  pointToHex,
+} from '../../../core/crypto/index.ts'
+import { trusteesJson, verifyTrustees } from '../../../core/election/index.ts'
+import { polynomialOf, trusteesOf } from '../../../core/ledger/elections/trustees.ts'
 import {
   buildBlock,
   type Ceremony,
@@ -12,9 +20,8 @@ import {
   stateRoot,
   type Transaction,
   verifyCeremony,
-} from '../../../ledger/index.ts'
-import { polynomialOf, trusteesOf } from '../../../ledger/trustees.ts'
-import { aCeremonyRun, memberPolynomial } from '../../support/ceremony-builders.ts'
+} from '../../../core/ledger/index.ts'
+import { aCeremonyRun, memberPolynomial } from '../../support/ledger/ceremony-builders.ts'
 import {
   aCopyOf,
   archiveOf,
@@ -32,7 +39,7 @@ import {
   stageCeremony,
   stageRecord,
   vote,
-} from '../../support/ceremony-stage.ts'
+} from '../../support/ledger/ceremony-stage.ts'
 import {
   aChain,
   aDraft,
@@ -44,7 +51,7 @@ import {
   type TestChain,
   thresholdTrustees,
   trusteeScalar,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 const STEPS = ['certificates', 'commitments', 'dealings', 'keys', 'done'] as const
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
-import { anyQuestionsJson, type Question } from '../../../election/index.ts'
-import { checkDraft, type ElectionDraft, type Party, parseDraft } from '../../../ledger/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { anyQuestionsJson, type Question } from '../../../core/election/index.ts'
+import { checkDraft, type ElectionDraft, type Party, parseDraft } from '../../../core/ledger/index.ts'
 import {
   MAX_ANSWERS,
   MAX_CHOICES,
@@ -14,9 +14,15 @@ import {
   MAX_TEXT_BYTES,
   MAX_TRUSTEES,
   MAX_UUID_LENGTH,
-} from '../../../ledger/limits.ts'
-import { draftCodec } from '../../../ledger/record.ts'
-import { aDraft, aTrustee, keyOf, QUESTIONS, thresholdTrustees } from '../../support/ledger-builders.ts'
+} from '../../../core/ledger/limits.ts'
+import { draftCodec } from '../../../core/ledger/state/record.ts'
+import {
+  aDraft,
+  aTrustee,
+  keyOf,
+  QUESTIONS,
+  thresholdTrustees,
+} from '../../support/ledger/ledger-builders.ts'
 
 const base = QUESTIONS[0]!
 const question = (changes: Partial<Question>): Partial<ElectionDraft> => ({

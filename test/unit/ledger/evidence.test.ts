@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { concat, toHex, unwrap } from '../../../base/index.ts'
-import { sha256 } from '../../../crypto/index.ts'
-import { type ArchiveEntry, writeArchive } from '../../../election/index.ts'
+import { concat, toHex, unwrap } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { type ArchiveEntry, writeArchive } from '../../../core/election/index.ts'
 import {
   archiveTimestamp,
   boardEntries,
@@ -16,9 +16,9 @@ import {
   transactionId,
   verifyConvictions,
   verifyRecord,
-} from '../../../ledger/index.ts'
-import { MAX_VALIDATORS } from '../../../ledger/limits.ts'
-import { CONTRADICTIONS, evidenceAgainst, TWO_COMMITS } from '../../support/evidence-builders.ts'
+} from '../../../core/ledger/index.ts'
+import { MAX_VALIDATORS } from '../../../core/ledger/limits.ts'
+import { CONTRADICTIONS, evidenceAgainst, TWO_COMMITS } from '../../support/ledger/evidence-builders.ts'
 import {
   aBallot,
   aChain,
@@ -33,8 +33,8 @@ import {
   keyOf,
   recordOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/refusals.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
 
 const ACCUSED = 'validator 2'
 

@@ -1,13 +1,13 @@
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
-import { toHex, unwrap, utf8 } from '../../../base/index.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import {
   DEFAULT_PARAMETERS,
   genesisFile,
   NEWEST_VERSION,
   networkIdOf,
   parseGenesis,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import {
   MAX_ADDRESS_LENGTH,
   MAX_ADDRESSES,
@@ -18,8 +18,8 @@ import {
   MAX_PARTIES,
   MAX_VALIDATORS,
   MIN_NOTICE_BLOCKS,
-} from '../../../ledger/limits.ts'
-import { aGenesis, aTrustee, keyOf } from '../../support/ledger-builders.ts'
+} from '../../../core/ledger/limits.ts'
+import { aGenesis, aTrustee, keyOf } from '../../support/ledger/ledger-builders.ts'
 
 type Json = Record<string, unknown>
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
-import { sha256 } from '../../../crypto/index.ts'
-import { decodeGovernance, encodeGovernance } from '../../../ledger/governance-ssz.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { decodeGovernance, encodeGovernance } from '../../../core/ledger/governance/governance-ssz.ts'
 import {
   type Governance,
   type GovernanceProof,
@@ -13,12 +13,18 @@ import {
   transactionId,
   verifyGovernance,
   verifyRecord,
-} from '../../../ledger/index.ts'
-import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR, MAX_VALIDATORS } from '../../../ledger/limits.ts'
-import { evidenceAgainst } from '../../support/evidence-builders.ts'
-import { aMotion, anApproval } from '../../support/governance-builders.ts'
-import { aChain, aFrozenElection, aGenesis, extend, type TestChain } from '../../support/ledger-builders.ts'
-import { assertLastRefused, assertRefused, executeForged } from '../../support/refusals.ts'
+} from '../../../core/ledger/index.ts'
+import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR, MAX_VALIDATORS } from '../../../core/ledger/limits.ts'
+import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
+import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
+import {
+  aChain,
+  aFrozenElection,
+  aGenesis,
+  extend,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
+import { assertLastRefused, assertRefused, executeForged } from '../../support/ledger/refusals.ts'
 
 const NOTICE = 4
 const FROM = 10

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   ballotId,
   decodePartialDecryption,
@@ -13,10 +13,10 @@ import {
   sizedTallyJson,
   tallyJson,
   trusteesJson,
-} from '../../../election/index.ts'
-import { type ElectionRecord, electionOf, elections } from '../../../ledger/index.ts'
-import { findElection } from '../../../ledger/state.ts'
-import { trusteesOf } from '../../../ledger/trustees.ts'
+} from '../../../core/election/index.ts'
+import { trusteesOf } from '../../../core/ledger/elections/trustees.ts'
+import { type ElectionRecord, electionOf, elections } from '../../../core/ledger/index.ts'
+import { findElection } from '../../../core/ledger/state/state.ts'
 import {
   aBallot,
   aChain,
@@ -33,7 +33,7 @@ import {
   keyOf,
   recordOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 const YES = [[1, 0]]
 const NO = [[0, 1]]

@@ -1,14 +1,13 @@
 /** Limits that no test could reach by filling something: the state is given the size instead. */
 
 import { strict as assert } from 'node:assert'
-import { checkIn } from '../../../ledger/check.ts'
 import {
   buildBlock,
   checkTransaction,
   decodeRecord,
   decodeTransaction,
   type State,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import {
   BOARD_DEPTH,
   MAX_BALLOT_BYTES,
@@ -17,10 +16,11 @@ import {
   MAX_LIVE_ELECTIONS,
   MAX_RECORD_BYTES,
   MAX_ROLL_CHUNKS,
-} from '../../../ledger/limits.ts'
-import { zeroList } from '../../../ledger/list-tree.ts'
-import { findElection, withElection } from '../../../ledger/state.ts'
-import { NO_VOTERS } from '../../../ledger/voter-places.ts'
+} from '../../../core/ledger/limits.ts'
+import { NO_VOTERS } from '../../../core/ledger/roll/voter-places.ts'
+import { zeroList } from '../../../core/ledger/state/list-tree.ts'
+import { findElection, withElection } from '../../../core/ledger/state/state.ts'
+import { checkIn } from '../../../core/ledger/transactions/check.ts'
 import {
   aBallot,
   aChain,
@@ -31,7 +31,7 @@ import {
   beleniosOf,
   cast,
   inputsOf,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 function codeOf(checked: ReturnType<typeof checkTransaction>): string {
   return checked.ok ? 'ok' : checked.error.code

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
-import { sha256 } from '../../../crypto/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
 import {
   decodeRecord,
   type ElectionRecord,
@@ -10,8 +10,8 @@ import {
   stateRoot,
   type Transaction,
   type Unsigned,
-} from '../../../ledger/index.ts'
-import { evidenceAgainst } from '../../support/evidence-builders.ts'
+} from '../../../core/ledger/index.ts'
+import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aBallot,
   aChain,
@@ -27,7 +27,7 @@ import {
   keyOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 /** A chain with everything an image can hold: an open election with ballots, one with unfinished rolls, two convictions. */
 function aFullChain(): TestChain {

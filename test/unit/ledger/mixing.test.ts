@@ -1,7 +1,7 @@
 /** Elections with questions of all types: lists, and rankings that trustees shuffle on the ledger. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
-import { type ArchiveEntry, auditArchive, writeArchive } from '../../../election/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { type ArchiveEntry, auditArchive, writeArchive } from '../../../core/election/index.ts'
 import {
   awaitedTrustees,
   boardEntries,
@@ -12,7 +12,7 @@ import {
   resultOf,
   stateRoot,
   type Transaction,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import {
   aChain,
   aDraft,
@@ -29,7 +29,7 @@ import {
   signed,
   type TestChain,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 import {
   ALL_TYPES,
   aLongDecryption,
@@ -37,7 +37,7 @@ import {
   answersOf,
   aShuffle,
   WITH_ALL_QUESTIONS,
-} from '../../support/mixing-builders.ts'
+} from '../../support/ledger/mixing-builders.ts'
 
 /** Any two of three trustees can decrypt. */
 const TWO_OF_THREE = thresholdTrustees(3, 2)

@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { equalBytes, toHex, unwrap } from '../../../base/index.ts'
+import { equalBytes, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   type ArchiveEntry,
   auditArchive,
   ballotId,
   compareCredentials,
   writeArchive,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
 import {
   agreedTotals,
   archiveTimestamp,
@@ -28,8 +28,8 @@ import {
   verifyCounting,
   verifyRecord,
   verifySummary,
-} from '../../../ledger/index.ts'
-import { MAX_STRIKES } from '../../../ledger/limits.ts'
+} from '../../../core/ledger/index.ts'
+import { MAX_STRIKES } from '../../../core/ledger/limits.ts'
 import {
   aBallot,
   aChain,
@@ -50,8 +50,8 @@ import {
   recordOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/refusals.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
 
 const YES = [[1, 0]]
 const NO = [[0, 1]]

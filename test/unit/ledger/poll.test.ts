@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
 import {
   type ElectionDraft,
   type ElectionRecord,
@@ -9,9 +9,17 @@ import {
   pollDrafts,
   pollFault,
   verifyPoll,
-} from '../../../ledger/index.ts'
-import { aChain, aDraft, aGenesis, extend, keyOf, recordOf, signed } from '../../support/ledger-builders.ts'
-import { COMMUNES } from '../../support/polls.ts'
+} from '../../../core/ledger/index.ts'
+import {
+  aChain,
+  aDraft,
+  aGenesis,
+  extend,
+  keyOf,
+  recordOf,
+  signed,
+} from '../../support/ledger/ledger-builders.ts'
+import { COMMUNES } from '../../support/ledger/polls.ts'
 
 const ADMINISTRATOR = 'administrator 1'
 

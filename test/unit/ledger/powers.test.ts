@@ -1,6 +1,6 @@
 /** What nobody can do, whoever they are in the network: act for others, or see how a vote goes before its tally. */
 import { strict as assert } from 'node:assert'
-import { sign } from '../../../crypto/index.ts'
+import { sign } from '../../../core/crypto/index.ts'
 import {
   buildBlock,
   electionCeremony,
@@ -10,8 +10,8 @@ import {
   type Transaction,
   type TransactionKind,
   type Unsigned,
-} from '../../../ledger/index.ts'
-import { signingBytes } from '../../../ledger/transaction-ssz.ts'
+} from '../../../core/ledger/index.ts'
+import { signingBytes } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import {
   aBallot,
   aChain,
@@ -31,7 +31,7 @@ import {
   recordOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 const PARTIES = ['administrator 1', 'registrar 1', 'validator 1', 'validator 3', 'trustee 1', 'nobody']
 

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '@chainsafe/ssz'
 import fc from 'fast-check'
-import { compareBytes, concat, sha256, toHex, unwrap, utf8 } from '../../../base/index.ts'
-import { ballotId } from '../../../election/index.ts'
+import { compareBytes, concat, sha256, toHex, unwrap, utf8 } from '../../../core/base/index.ts'
+import { ballotId } from '../../../core/election/index.ts'
 import {
   type BoardProof,
   type CountingProof,
@@ -19,9 +19,9 @@ import {
   verifyCounting,
   verifyOnBoard,
   verifyRecord,
-} from '../../../ledger/index.ts'
-import { recordRoot } from '../../../ledger/record.ts'
-import { evidenceAgainst } from '../../support/evidence-builders.ts'
+} from '../../../core/ledger/index.ts'
+import { recordRoot } from '../../../core/ledger/state/record.ts'
+import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aBallot,
   aChain,
@@ -35,7 +35,7 @@ import {
   keyOf,
   recordOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 /** Voter 0 voted twice, voter 1 once, voter 2 not at all. */
 function votedChain(): {

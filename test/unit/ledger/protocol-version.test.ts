@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   blockId,
   buildBlock,
@@ -17,18 +17,18 @@ import {
   RELEASE,
   rulesOf,
   verifyGovernance,
-} from '../../../ledger/index.ts'
-import { NEWEST_VERSION, OLDEST_VERSION } from '../../../ledger/protocol-version.ts'
-import { evidenceAgainst } from '../../support/evidence-builders.ts'
+} from '../../../core/ledger/index.ts'
+import { NEWEST_VERSION, OLDEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aMotion,
   anApproval,
   LATER_RELEASE,
   NEXT_RELEASE,
   OLD_RELEASE,
-} from '../../support/governance-builders.ts'
-import { aChain, aGenesis, extend, inputsOf, type TestChain } from '../../support/ledger-builders.ts'
-import { assertRefused } from '../../support/refusals.ts'
+} from '../../support/ledger/governance-builders.ts'
+import { aChain, aGenesis, extend, inputsOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { assertRefused } from '../../support/ledger/refusals.ts'
 
 const FROM = 5
 

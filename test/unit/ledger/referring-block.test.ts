@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../base/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
 import {
   decodeReferring,
   decodeTransaction,
@@ -7,8 +7,8 @@ import {
   encodeReferring,
   missingFrom,
   resolve,
-} from '../../../ledger/index.ts'
-import { aBlockOfBallots } from '../../support/referring-blocks.ts'
+} from '../../../core/ledger/index.ts'
+import { aBlockOfBallots } from '../../support/ledger/referring-blocks.ts'
 
 describe('a block by reference', () => {
   it('has 32 bytes for each transaction, and is the same block once it is made whole', () => {

@@ -1,6 +1,13 @@
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../base/index.ts'
-import { GENERATOR, hashToScalar, IDENTITY, multiply, pointToHex, sha256 } from '../../../crypto/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import {
+  GENERATOR,
+  hashToScalar,
+  IDENTITY,
+  multiply,
+  pointToHex,
+  sha256,
+} from '../../../core/crypto/index.ts'
 import {
   compareCredentials,
   createTrusteeKey,
@@ -8,9 +15,9 @@ import {
   payloadHash,
   publicCredentialsJson,
   type RollEntry,
-} from '../../../election/index.ts'
-import { checkTransaction, splitRoll, type Transaction } from '../../../ledger/index.ts'
-import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS, MAX_TOTAL_WEIGHT } from '../../../ledger/limits.ts'
+} from '../../../core/election/index.ts'
+import { checkTransaction, splitRoll, type Transaction } from '../../../core/ledger/index.ts'
+import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS, MAX_TOTAL_WEIGHT } from '../../../core/ledger/limits.ts'
 import {
   aBallot,
   aChain,
@@ -30,8 +37,8 @@ import {
   seededRandom,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { assertRefused } from '../../support/refusals.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { assertRefused } from '../../support/ledger/refusals.ts'
 
 /** A chain with a draft, and the parts that would freeze it. */
 function drafted(roll: readonly RollEntry[] = aRoll(3)): {

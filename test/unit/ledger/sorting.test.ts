@@ -1,13 +1,13 @@
 /** Boards made anew without the ballots of voters struck off, some at a time: no test casts as many as a block sorts, so it is given less room. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
-import { ballotId, nextEvent } from '../../../election/index.ts'
-import { type ElectionState, sealed, setupHead } from '../../../ledger/election-state.ts'
-import { headCodec, headKey, recordKey } from '../../../ledger/image.ts'
-import { boardEntries, loadState, stateRoot } from '../../../ledger/index.ts'
-import { encodeRecord } from '../../../ledger/record.ts'
-import { closed, sorted, sortedBallots } from '../../../ledger/sorting.ts'
-import { findElection, withElection } from '../../../ledger/state.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { ballotId, nextEvent } from '../../../core/election/index.ts'
+import { closed, sorted, sortedBallots } from '../../../core/ledger/elections/sorting.ts'
+import { boardEntries, loadState, stateRoot } from '../../../core/ledger/index.ts'
+import { type ElectionState, sealed, setupHead } from '../../../core/ledger/state/election-state.ts'
+import { headCodec, headKey, recordKey } from '../../../core/ledger/state/image.ts'
+import { encodeRecord } from '../../../core/ledger/state/record.ts'
+import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aBallot,
   aChain,
@@ -19,7 +19,7 @@ import {
   extend,
   recordOf,
   type TestChain,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 /** Five ballots in their order on the board; the voter of the second and the fourth is struck off. */
 function aMixedBoard(): {

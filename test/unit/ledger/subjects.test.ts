@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { subjectOf, subjectsOf } from '../../../ledger/index.ts'
+import { subjectOf, subjectsOf } from '../../../core/ledger/index.ts'
 import {
   aBallot,
   aChain,
@@ -9,7 +9,7 @@ import {
   aRoll,
   beleniosOf,
   cast,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 describe('the subjects of a block', () => {
   it('are the elections that its transactions act on, each once', () => {

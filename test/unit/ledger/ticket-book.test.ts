@@ -1,13 +1,13 @@
 /** The book of the tickets that registrars have named. */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../crypto/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
 import {
   emptyBook,
   type NamedTicket,
   type TicketStanding,
   ticketPosition,
   withTickets,
-} from '../../../ledger/ticket-book.ts'
+} from '../../../core/ledger/tickets/ticket-book.ts'
 
 const ticket = (number: number): Uint8Array => sha256(`ticket ${number}`)
 

@@ -1,6 +1,6 @@
 /** Voters on paper who are struck off by their tickets, because nobody knows their credentials. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../base/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   encodePoint,
   GENERATOR,
@@ -10,8 +10,8 @@ import {
   ORDER,
   pointToHex,
   randomScalar,
-} from '../../../crypto/index.ts'
-import { decodeRow, encodeLongDecryption, exchangeUuid } from '../../../election/any/index.ts'
+} from '../../../core/crypto/index.ts'
+import { decodeRow, encodeLongDecryption, exchangeUuid } from '../../../core/election/any/index.ts'
 import {
   type AnyElection,
   type ArchiveEntry,
@@ -19,7 +19,8 @@ import {
   type PartialDecryption,
   verifyPartialDecryption,
   writeArchive,
-} from '../../../election/index.ts'
+} from '../../../core/election/index.ts'
+import { verificationKeyOf } from '../../../core/ledger/elections/trustees.ts'
 import {
   archiveTimestamp,
   boardEntries,
@@ -28,11 +29,10 @@ import {
   STRUCK_OFF,
   stateRoot,
   ticketRow,
-} from '../../../ledger/index.ts'
-import { MAX_BATCH_TICKETS } from '../../../ledger/limits.ts'
-import { valueAt } from '../../../ledger/list-tree.ts'
-import { findElection } from '../../../ledger/state.ts'
-import { verificationKeyOf } from '../../../ledger/trustees.ts'
+} from '../../../core/ledger/index.ts'
+import { MAX_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
+import { valueAt } from '../../../core/ledger/state/list-tree.ts'
+import { findElection } from '../../../core/ledger/state/state.ts'
 import {
   aBallot,
   aDecryption,
@@ -47,8 +47,8 @@ import {
   seededRandom,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { assertLastRefused, assertRefused } from '../../support/refusals.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { assertLastRefused, assertRefused } from '../../support/ledger/refusals.ts'
 import {
   anExchangedElection,
   aTicketChain,
@@ -67,7 +67,7 @@ import {
   openElection,
   openTickets,
   ticketOf,
-} from '../../support/ticket-builders.ts'
+} from '../../support/ledger/ticket-builders.ts'
 
 /** The chain after a restart from its durable image has the same state. */
 function restart({ genesis, networkId, image, state }: TestChain): void {

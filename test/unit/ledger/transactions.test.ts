@@ -1,20 +1,20 @@
 import { strict as assert } from 'node:assert'
-import { concat, toHex, unwrap, utf8 } from '../../../base/index.ts'
-import { sha256, verifySignature } from '../../../crypto/index.ts'
-import { ballotId } from '../../../election/index.ts'
+import { concat, toHex, unwrap, utf8 } from '../../../core/base/index.ts'
+import { sha256, verifySignature } from '../../../core/crypto/index.ts'
+import { ballotId } from '../../../core/election/index.ts'
 import {
   decodeTransaction,
   encodeTransaction,
   splitRoll,
   type Transaction,
   transactionId,
-} from '../../../ledger/index.ts'
-import { CHUNK_ENTRIES, MAX_TRANSACTION_BYTES } from '../../../ledger/limits.ts'
-import { signTransaction } from '../../../ledger/sign.ts'
-import { signingBytes } from '../../../ledger/transaction-ssz.ts'
-import { aCeremonyRun, anAttempt, complaintBy } from '../../support/ceremony-builders.ts'
-import { evidenceAgainst } from '../../support/evidence-builders.ts'
-import { aMotion, anApproval } from '../../support/governance-builders.ts'
+} from '../../../core/ledger/index.ts'
+import { CHUNK_ENTRIES, MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
+import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
+import { signingBytes } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { aCeremonyRun, anAttempt, complaintBy } from '../../support/ledger/ceremony-builders.ts'
+import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
+import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
   aBallot,
   aChain,
@@ -32,7 +32,7 @@ import {
   keyOf,
   privateKeyOf,
   thresholdTrustees,
-} from '../../support/ledger-builders.ts'
+} from '../../support/ledger/ledger-builders.ts'
 
 /** One transaction of each kind, as a node would see them. */
 function oneOfEach(): readonly Transaction[] {

@@ -6,11 +6,22 @@ import {
   ListCompositeType,
   UintBigintType,
 } from '@chainsafe/ssz'
-import { toHex } from '../../../base/index.ts'
-import { sha256 } from '../../../crypto/index.ts'
-import { compareCredentials } from '../../../election/index.ts'
-import { EMPTY_TRIE, positionOf, withId } from '../../../ledger/id-trie.ts'
-import { CHUNK_ENTRIES, MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../../../ledger/limits.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { compareCredentials } from '../../../core/election/index.ts'
+import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
+import { CHUNK_ENTRIES, MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
+import { isInList } from '../../../core/ledger/proofs/merkle.ts'
+import {
+  buildRoll,
+  flatEntries,
+  hashedChunk,
+  isOnRoll,
+  placeFor,
+  placeOf,
+  rollBranch,
+} from '../../../core/ledger/roll/roll.ts'
+import { EMPTY_TRIE, positionOf, withId } from '../../../core/ledger/state/id-trie.ts'
 import {
   appended,
   listBranch,
@@ -22,20 +33,9 @@ import {
   withValue,
   withValues,
   zeroList,
-} from '../../../ledger/list-tree.ts'
-import { isInList } from '../../../ledger/merkle.ts'
-import {
-  buildRoll,
-  flatEntries,
-  hashedChunk,
-  isOnRoll,
-  placeFor,
-  placeOf,
-  rollBranch,
-} from '../../../ledger/roll.ts'
-import { transactionsRoot } from '../../../ledger/transactions-root.ts'
-import { elementAt, elementsOf, emptyVector, withElement } from '../../../ledger/vector.ts'
-import { aRoll } from '../../support/ledger-builders.ts'
+} from '../../../core/ledger/state/list-tree.ts'
+import { elementAt, elementsOf, emptyVector, withElement } from '../../../core/ledger/state/vector.ts'
+import { aRoll } from '../../support/ledger/ledger-builders.ts'
 
 const BYTES32 = new ByteVectorType(32)
 const value = (i: number): Uint8Array => sha256(`value ${i}`)

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { answerFrames, maxFrameBytes, readAnswer } from '../../../network/answers.ts'
 import { createDeadline } from '../../../network/deadline.ts'
 import { MAX_DETAIL_BYTES, NetworkError, type ProtocolLimits } from '../../../network/index.ts'
+import { answerFrames, maxFrameBytes, readAnswer } from '../../../network/requests/answers.ts'
 
 const LIMITS: ProtocolLimits = {
   requestBytes: 10,

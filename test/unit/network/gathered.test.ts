@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { gathered } from '../../../network/gathered.ts'
 import { GATHERED_BYTES } from '../../../network/limits.ts'
+import { gathered } from '../../../network/requests/gathered.ts'
 
 async function lengthsOf(source: AsyncIterable<Uint8Array>): Promise<readonly number[]> {
   const lengths: number[] = []

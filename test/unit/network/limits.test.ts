@@ -1,8 +1,8 @@
 /** The network carries what the other folders make: its limits hold theirs. */
 import assert from 'node:assert/strict'
 import * as consensus from '../../../consensus/index.ts'
-import * as ledger from '../../../ledger/index.ts'
-import { MAX_ELECTION_PROOF_BYTES, MAX_SMALL_PROOF_BYTES } from '../../../ledger/limits.ts'
+import * as ledger from '../../../core/ledger/index.ts'
+import { MAX_ELECTION_PROOF_BYTES, MAX_SMALL_PROOF_BYTES } from '../../../core/ledger/limits.ts'
 import * as network from '../../../network/index.ts'
 
 describe('the limits of the network', () => {

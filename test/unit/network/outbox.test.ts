@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
+import { Outbox, type Parcel } from '../../../network/gossip/outbox.ts'
 import * as limits from '../../../network/limits.ts'
-import { Outbox, type Parcel } from '../../../network/outbox.ts'
-import { createManualClock, type ManualClock } from '../../support/manual-clock.ts'
+import { createManualClock, type ManualClock } from '../../support/basics/manual-clock.ts'
 
 const ROUND_TRIP_MS = 200
 const BATCH_BYTES = 8192

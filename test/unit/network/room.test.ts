@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import type { MultiaddrConnection } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
-import { firstAnswer } from '../../../network/first-answer.ts'
-import { createDoor, firstToLeave, hostOf } from '../../../network/room.ts'
+import { firstAnswer } from '../../../network/peers/first-answer.ts'
+import { createDoor, firstToLeave, hostOf } from '../../../network/peers/room.ts'
 
 describe('room for newcomers', () => {
   const guest = (host: string, usedAt: number, isKept = false) => ({ host, usedAt, isKept })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../../../network/index.ts'
-import { createScores, type ScoreOptions, type Scores } from '../../../network/scores.ts'
+import { createScores, type ScoreOptions, type Scores } from '../../../network/peers/scores.ts'
 
 function aBook(options: ScoreOptions = {}): { readonly scores: Scores; readonly pass: (ms: number) => void } {
   let now = 1_000

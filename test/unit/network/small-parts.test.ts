@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { createAddressBook } from '../../../network/address-book.ts'
-import { createAdmission } from '../../../network/admission.ts'
 import { createDeadline, orAborted, sleep, untilAborted } from '../../../network/deadline.ts'
-import { messageId } from '../../../network/gossip.ts'
+import { messageId } from '../../../network/gossip/gossip.ts'
 import { MAX_ADDRESSES_PER_PEER, NetworkError, PROTOCOL_LIMITS } from '../../../network/index.ts'
 import { isWebSocket, withoutWebSockets } from '../../../network/multiaddrs.ts'
 import { networkTag, protocolId, topicName } from '../../../network/names.ts'
+import { createAddressBook } from '../../../network/peers/address-book.ts'
+import { createAdmission } from '../../../network/requests/admission.ts'
 
 const ID = Uint8Array.from({ length: 32 }, (_, index) => index)
 const never = new Promise<never>(() => undefined)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
+import { createVerdictQueue } from '../../../network/gossip/verdict-queue.ts'
 import type { TopicLimits, Verdict } from '../../../network/index.ts'
-import { createVerdictQueue } from '../../../network/verdict-queue.ts'
 
 const LIMITS: TopicLimits = { payloadBytes: 10, messages: 4, queuedBytes: 35, concurrency: 2 }
 const bytes = (length: number): Uint8Array => new Uint8Array(length)

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { sleep } from '../../../node/clock.ts'
-import { createManualClock } from '../../support/manual-clock.ts'
+import { createManualClock } from '../../support/basics/manual-clock.ts'
 
 describe('the manual clock', () => {
   it('fires timers in order of time, then of setting, and not before their time', async () => {

@@ -9,7 +9,7 @@ import {
   placeOver,
   syncDirectory,
 } from '../../../node/file-system.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const fails = (code: string): Promise<never> =>
   Promise.reject(Object.assign(new Error(`${code}: as the system says it`), { code }))

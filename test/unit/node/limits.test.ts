@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { MAX_ACCELERATOR_BYTES } from '../../../election/limits.ts'
-import * as ledger from '../../../ledger/index.ts'
+import { MAX_ACCELERATOR_BYTES } from '../../../core/election/limits.ts'
+import * as ledger from '../../../core/ledger/index.ts'
 import * as network from '../../../network/index.ts'
 import { VERDICT_TIMEOUT_MS } from '../../../network/limits.ts'
 import { TOPIC_LIMITS } from '../../../network/protocols.ts'

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { getEventListeners } from 'node:events'
 import { sleep } from '../../../node/index.ts'
 import { linkedTo } from '../../../node/linked.ts'
-import { createManualClock } from '../../support/manual-clock.ts'
+import { createManualClock } from '../../support/basics/manual-clock.ts'
 
 const listeners = ({ signal }: AbortController): number => getEventListeners(signal, 'abort').length
 

@@ -1,13 +1,13 @@
 import { strict as assert } from 'node:assert'
 import { setHasher } from '@chainsafe/persistent-merkle-tree'
 import { hasher as portable } from '@chainsafe/persistent-merkle-tree/hasher/as-sha256'
-import { toHex } from '../../../base/index.ts'
-import { blockId } from '../../../ledger/block.ts'
-import { listFrom, listRoot } from '../../../ledger/list-tree.ts'
-import { transactionsRoot } from '../../../ledger/transactions-root.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { blockId } from '../../../core/ledger/blocks/block.ts'
+import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
+import { listFrom, listRoot } from '../../../core/ledger/state/list-tree.ts'
 import { hashNatively } from '../../../node/native-hasher.ts'
-import { aForgedBlock } from '../../support/forged-blocks.ts'
-import { aChain, seededRandom } from '../../support/ledger-builders.ts'
+import { aForgedBlock } from '../../support/ledger/forged-blocks.ts'
+import { aChain, seededRandom } from '../../support/ledger/ledger-builders.ts'
 
 describe('the native hasher', () => {
   afterEach(() => setHasher(portable))

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readSecret } from '../../../cli/passphrase.ts'
-import { OfficeError } from '../../../office/error.ts'
-import { readInput, readText, replaceFile, replaceFileBy, writeNewFile } from '../../../office/files.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { readSecret } from '../../../apps/cli/passphrase.ts'
+import { OfficeError } from '../../../apps/office/error.ts'
+import { readInput, readText, replaceFile, replaceFileBy, writeNewFile } from '../../../apps/office/files.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const codeOf = async (work: Promise<unknown>): Promise<string> => {
   try {

@@ -1,11 +1,11 @@
 /** What is at risk in a network with an older protocol version: the draft command and the clerk's desk say it. */
 import { strict as assert } from 'node:assert'
-import { NEWEST_VERSION } from '../../../ledger/index.ts'
-import { risksOf, risksText } from '../../../office/risks.ts'
-import { withChainCommands } from '../../support/chain-commands.ts'
-import { atADesk } from '../../support/desk.ts'
-import { aDraftAtTheDesk, DRAFT, dayIn } from '../../support/desk-drafts.ts'
-import { aChain, aGenesis, aTrustee } from '../../support/ledger-builders.ts'
+import { risksOf, risksText } from '../../../apps/office/risks.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { atADesk } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk, DRAFT, dayIn } from '../../support/desk/desk-drafts.ts'
+import { aChain, aGenesis, aTrustee } from '../../support/ledger/ledger-builders.ts'
 
 /** Returns what the draft command writes to stderr in a network of this version. */
 async function warningsIn(protocolVersion: number, more: object = {}): Promise<string> {

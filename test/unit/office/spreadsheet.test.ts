@@ -2,11 +2,11 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
-import { unwrap } from '../../../base/index.ts'
-import { readList } from '../../../office/reading/read.ts'
-import { writeTable } from '../../../office/spreadsheet.ts'
-import { TABLE_FORMATS } from '../../../office/table-format.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { readList } from '../../../apps/office/reading/read.ts'
+import { writeTable } from '../../../apps/office/spreadsheet.ts'
+import { TABLE_FORMATS } from '../../../apps/office/table-format.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const ROWS = [
   ['name', 'credential'],

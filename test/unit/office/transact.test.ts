@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { lookUntil } from '../../../office/transact.ts'
+import { lookUntil } from '../../../apps/office/transact.ts'
 
 describe('reading what somebody else has just made final', () => {
   /** Peers that are blocks behind: what each look at them shows. */

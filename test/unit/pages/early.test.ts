@@ -1,6 +1,7 @@
 /** What the voters' page asks before its client is there. The client's own transport asks afterwards, as in the page. */
 import assert from 'node:assert/strict'
-import { toHex } from '../../../base/index.ts'
+import { askEarly } from '../../../apps/pages/parts/early.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import {
   answerBody,
@@ -9,7 +10,6 @@ import {
   type Fetch,
   type Protocol,
 } from '../../../network/index.ts'
-import { askEarly } from '../../../pages/parts/early.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(7)
 const PAGE = 'https://vote.town.example/vote/?lang=de'

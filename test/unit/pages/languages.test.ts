@@ -1,6 +1,6 @@
 /** The texts of the pages in all languages. Their form is checked by the compiler; here, that every language has a file in every folder, and that each text says something. */
 import assert from 'node:assert/strict'
-import { LANGUAGES } from '../../../pages/parts/languages.ts'
+import { LANGUAGES } from '../../../apps/pages/parts/languages.ts'
 
 const FOLDERS = [
   'parts',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
-import { AssertionFailure } from '../../../base/index.ts'
+import { AssertionFailure } from '../../../core/base/index.ts'
 import { BUCKET, keyIn, SCHEMA_VERSION, uint32, uint64 } from '../../../storage/buckets.ts'
 import {
   type ChainStore,
@@ -10,8 +10,8 @@ import {
   openChainStore,
   openLevelDatabase,
 } from '../../../storage/index.ts'
-import { memoryDatabase } from '../../support/memory-database.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { memoryDatabase } from '../../support/storage/memory-database.ts'
 
 const NETWORK: Uint8Array = new Uint8Array(32).fill(7)
 

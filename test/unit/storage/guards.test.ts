@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type GuardPaths, openGuards, saveJournal, saveLastSigned } from '../../../storage/index.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const SIGNED = { slot: { height: 5, round: 0, step: 3 }, hash: new Uint8Array(32).fill(7) }
 const NEW = 0

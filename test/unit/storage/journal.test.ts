@@ -14,7 +14,7 @@ import {
   HEADER_BYTES,
   RECORD_HEADER_BYTES,
 } from '../../../storage/journal-format.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 describe('the journal after a power cut', () => {
   it('loses only the last frame, wherever the file was cut in it, and goes on', () =>

@@ -4,7 +4,7 @@ import { readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type LastSigned, openLastSigned, type SigningSlot } from '../../../storage/index.ts'
 import { MAX_LAST_SIGNED_BYTES } from '../../../storage/limits.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const SLOT: SigningSlot = { height: 12, round: 3, step: 2 }
 const STATEMENT: Uint8Array = Uint8Array.of(7)

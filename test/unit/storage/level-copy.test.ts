@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { equalBytes, toHex } from '../../../base/index.ts'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { uint64 } from '../../../storage/buckets.ts'
 import { copyLevelDatabase, type Database, openLevelDatabase } from '../../../storage/index.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const WHOLE = { from: Uint8Array.of(0), to: Uint8Array.of(255) }
 

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { readdir, rm, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const KEY: Uint8Array = Uint8Array.of(1)
 const VALUE: Uint8Array = Uint8Array.of(2)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { AssertionFailure } from '../../../base/index.ts'
-import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, MAX_RECORD_BYTES } from '../../../ledger/limits.ts'
+import { AssertionFailure } from '../../../core/base/index.ts'
+import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, MAX_RECORD_BYTES } from '../../../core/ledger/limits.ts'
 import { checkBatch } from '../../../storage/checks.ts'
 import { MAX_BATCH_OPERATIONS, MAX_JOURNAL_RECORD_BYTES, MAX_VALUE_BYTES } from '../../../storage/index.ts'
 import { BLOCKS_A_PIECE } from '../../../storage/limits.ts'

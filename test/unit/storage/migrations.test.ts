@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { toHex, unwrap } from '../../../base/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   blockId,
   networkIdOf,
@@ -7,7 +7,7 @@ import {
   stateRoot,
   subjectOf,
   subjectsOfBlock,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { openStoredChain } from '../../../node/chain/migration.ts'
@@ -21,13 +21,13 @@ import {
 } from '../../../storage/index.ts'
 import { BLOCKS_A_PIECE } from '../../../storage/limits.ts'
 import { OLDEST_SCHEMA } from '../../../storage/migrations.ts'
-import { createInlineVerifier } from '../../support/inline-verifier.ts'
-import { aGenesis } from '../../support/ledger-builders.ts'
-import { createManualClock } from '../../support/manual-clock.ts'
-import { memoryDatabase } from '../../support/memory-database.ts'
-import { anOldDatabase } from '../../support/old-database.ts'
-import { aTalliedElection } from '../../support/stored-chain.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { createManualClock } from '../../support/basics/manual-clock.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aGenesis } from '../../support/ledger/ledger-builders.ts'
+import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
+import { anOldDatabase } from '../../support/releases/old-database.ts'
+import { memoryDatabase } from '../../support/storage/memory-database.ts'
+import { aTalliedElection } from '../../support/storage/stored-chain.ts'
 
 const NETWORK: Uint8Array = new Uint8Array(32).fill(7)
 const SUBJECT: Uint8Array = new Uint8Array(32).fill(9)

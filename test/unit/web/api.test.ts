@@ -1,8 +1,8 @@
 /** The addresses for software, over a chain in memory: what they say, what proves it, and their errors. */
 import { strict as assert } from 'node:assert'
-import { fromBase64, unwrap } from '../../../base/index.ts'
 import { proofsFileOf } from '../../../client/index.ts'
 import { decodeCertificate, verifyCertificate } from '../../../consensus/index.ts'
+import { fromBase64, unwrap } from '../../../core/base/index.ts'
 import {
   blockId,
   decodeElectionProof,
@@ -14,11 +14,11 @@ import {
   pollDrafts,
   verifyElection,
   verifyListed,
-} from '../../../ledger/index.ts'
+} from '../../../core/ledger/index.ts'
 import type { Answerer } from '../../../network/index.ts'
-import { type Api, createApi } from '../../../web/api/addresses.ts'
-import { openReading } from '../../../web/api/reading.ts'
-import { aPeer, viewOf } from '../../support/certified-peers.ts'
+import { type Api, createApi } from '../../../node/web/api/addresses.ts'
+import { openReading } from '../../../node/web/api/reading.ts'
+import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aChain,
   aDraft,
@@ -30,9 +30,9 @@ import {
   recordOf,
   signed,
   type TestChain,
-} from '../../support/ledger-builders.ts'
-import { createMemoryHub } from '../../support/memory-hub.ts'
-import { aTalliedPoll } from '../../support/polls.ts'
+} from '../../support/ledger/ledger-builders.ts'
+import { aTalliedPoll } from '../../support/ledger/polls.ts'
+import { createMemoryHub } from '../../support/network/memory-hub.ts'
 
 interface Certified {
   readonly header: string

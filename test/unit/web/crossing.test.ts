@@ -2,8 +2,14 @@
 import { strict as assert } from 'node:assert'
 import { MessageChannel } from 'node:worker_threads'
 import { type Answerer, NetworkError } from '../../../network/index.ts'
-import { type Asker, answerThread, createAsker, type Piece, type Question } from '../../../web/crossing.ts'
-import { CROSSING_BYTES } from '../../../web/limits.ts'
+import { CROSSING_BYTES } from '../../../node/web/limits.ts'
+import {
+  type Asker,
+  answerThread,
+  createAsker,
+  type Piece,
+  type Question,
+} from '../../../node/web/thread-bridge.ts'
 
 interface Seen {
   readonly pieces: Piece[]

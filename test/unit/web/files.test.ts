@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { SiteOptions } from '../../../web/files.ts'
-import { parseSite, type SiteFile, siteFiles } from '../../../web/index.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import type { SiteOptions } from '../../../node/web/files.ts'
+import { parseSite, type SiteFile, siteFiles } from '../../../node/web/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const SITE = { network: 'ab'.repeat(32), hosts: ['./', 'https://university.example/vote/'] }
 

@@ -1,7 +1,7 @@
 /** The line before the node, and the room for requests. */
 import { strict as assert } from 'node:assert'
-import { MAX_HELD_BYTES, MAX_HELD_HOST_BYTES, QUESTION_LINES } from '../../../web/limits.ts'
-import { type Leave, Line, Room } from '../../../web/line.ts'
+import { MAX_HELD_BYTES, MAX_HELD_HOST_BYTES, QUESTION_LINES } from '../../../node/web/limits.ts'
+import { type Leave, Line, Room } from '../../../node/web/request-queue.ts'
 
 const LIMITS = { atOnce: 1, atOncePerHost: 1, waiting: 4, waitingPerHost: 3 }
 

@@ -3,8 +3,8 @@ import { strict as assert } from 'node:assert'
 import { once } from 'node:events'
 import { createConnection } from 'node:net'
 import { MAX_PIPELINED_REQUESTS } from '../../../network/wire-limits.ts'
-import { KEEP_ALIVE_MS, MAX_HEADER_BYTES } from '../../../web/limits.ts'
-import { type Listener, listen } from '../../../web/listener.ts'
+import { KEEP_ALIVE_MS, MAX_HEADER_BYTES } from '../../../node/web/limits.ts'
+import { type Listener, listen } from '../../../node/web/listener.ts'
 
 const LIMITS = {
   maxHeaderSize: MAX_HEADER_BYTES,

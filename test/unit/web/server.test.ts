@@ -8,21 +8,21 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Worker } from 'node:worker_threads'
 import { brotliCompressSync, brotliDecompressSync, gunzipSync } from 'node:zlib'
-import { genesisFile, networkIdOf } from '../../../ledger/index.ts'
+import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import { type Answerer, NetworkError, PROTOCOL_LIMITS, webPath } from '../../../network/index.ts'
 import { startThread } from '../../../node/thread.ts'
-import { type PagesSettings, type RunningWeb, startWeb, type WebOptions } from '../../../web/index.ts'
-import { MAX_HEADER_BYTES, SHARED_MS } from '../../../web/limits.ts'
-import { aGenesis } from '../../support/ledger-builders.ts'
-import { ROOT } from '../../support/source-files.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
-import { threadProgram } from '../../support/thread-program.ts'
+import { type PagesSettings, type RunningWeb, startWeb, type WebOptions } from '../../../node/web/index.ts'
+import { MAX_HEADER_BYTES, SHARED_MS } from '../../../node/web/limits.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aGenesis } from '../../support/ledger/ledger-builders.ts'
+import { threadProgram } from '../../support/node/thread-program.ts'
+import { ROOT } from '../../support/source/source-files.ts'
 
 const GENESIS = genesisFile(aGenesis())
 const NETWORK = networkIdOf(GENESIS)
 const CERTIFICATES = join(ROOT, 'test/fixtures/certificates')
-const PROGRAM = await threadProgram('web/web-worker.ts')
+const PROGRAM = await threadProgram('node/web/web-worker.ts')
 const PAGE = '<!doctype html><title>Vote</title>'.padEnd(2000)
 const SCRIPT = 'go()'.padEnd(3000)
 

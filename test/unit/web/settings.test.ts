@@ -4,11 +4,11 @@ import { readFileSync } from 'node:fs'
 import { copyFile, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type CheckedSettings, checkSettings } from '../../../node/home/settings.ts'
-import { type Certificate, readCertificate } from '../../../web/certificate.ts'
-import { keepCertificate } from '../../../web/certificate-watch.ts'
-import { MAX_DESKS, MAX_HOSTS, MAX_TEXT_LENGTH } from '../../../web/limits.ts'
-import { ROOT } from '../../support/source-files.ts'
-import { inTemporaryDirectory } from '../../support/temporary-directory.ts'
+import { type Certificate, readCertificate } from '../../../node/web/certificate.ts'
+import { keepCertificate } from '../../../node/web/certificate-watch.ts'
+import { MAX_DESKS, MAX_HOSTS, MAX_TEXT_LENGTH } from '../../../node/web/limits.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { ROOT } from '../../support/source/source-files.ts'
 
 const CERTIFICATES = join(ROOT, 'test/fixtures/certificates')
 const TLS = {

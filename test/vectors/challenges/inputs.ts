@@ -1,7 +1,14 @@
 /** The inputs of a row in the table of challenges and secrets (docs/protocol.md). */
-import { toHex } from '../../../base/index.ts'
-import { encodePoint, GENERATOR, multiply, type Point, type Random, sha256 } from '../../../crypto/index.ts'
-import type { EncodedCiphertext } from '../../../election/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import {
+  encodePoint,
+  GENERATOR,
+  multiply,
+  type Point,
+  type Random,
+  sha256,
+} from '../../../core/crypto/index.ts'
+import type { EncodedCiphertext } from '../../../core/election/index.ts'
 import { seeded } from '../../support/election/builders.ts'
 
 /** Gives a value for each name: always the same one, except for the name that is being changed. */

@@ -1,30 +1,38 @@
 /** The challenges of proofs. If prover and verifier share a function for the hashed text, its text is the output. */
-import { bigEndian, concat, sha256Hex, toHex, unwrap } from '../../../base/index.ts'
-import { encodePoint, GENERATOR, modOrder, multiply, type Point } from '../../../crypto/index.ts'
-import { drawWeights } from '../../../crypto/weights.ts'
-import { ballotText, statementTexts } from '../../../election/answer-proofs.ts'
-import { signAnyBallot } from '../../../election/any/create-ballot.ts'
-import { decodeLongDecryption, encodeLongDecryption, encodeRow } from '../../../election/any/index.ts'
-import { listsLayout, listsTexts, nonzeroText } from '../../../election/any/lists-proofs.ts'
-import { numbersText } from '../../../election/any/verify-numbers.ts'
-import { createComplaint } from '../../../election/ceremony/complaint.ts'
-import { createMemberKey } from '../../../election/ceremony/member-key.ts'
-import { certificatesText, certificateText, coefficientsText } from '../../../election/ceremony/messages.ts'
-import { sendMessage } from '../../../election/ceremony/share.ts'
-import { createEnrolment } from '../../../election/enrolment.ts'
+import { bigEndian, concat, sha256Hex, toHex, unwrap } from '../../../core/base/index.ts'
+import { encodePoint, GENERATOR, modOrder, multiply, type Point } from '../../../core/crypto/index.ts'
+import { drawWeights } from '../../../core/crypto/weights.ts'
+import { ballotText, statementTexts } from '../../../core/election/answer-proofs.ts'
+import { signAnyBallot } from '../../../core/election/any/create-ballot.ts'
+import { decodeLongDecryption, encodeLongDecryption, encodeRow } from '../../../core/election/any/index.ts'
+import { listsLayout, listsTexts, nonzeroText } from '../../../core/election/any/lists-proofs.ts'
+import { numbersText } from '../../../core/election/any/verify-numbers.ts'
+import { createComplaint } from '../../../core/election/ceremony/complaint.ts'
+import { createMemberKey } from '../../../core/election/ceremony/member-key.ts'
+import {
+  certificatesText,
+  certificateText,
+  coefficientsText,
+} from '../../../core/election/ceremony/messages.ts'
+import { sendMessage } from '../../../core/election/ceremony/share.ts'
+import { createEnrolment } from '../../../core/election/enrolment.ts'
 import {
   type AnyElection,
   createPartialDecryption,
   createTrusteeKey,
   type EncryptedTally,
   proveFactors,
-} from '../../../election/index.ts'
-import { challengeOf, challengesOf, permutationText } from '../../../election/mixnet/challenges.ts'
-import { generators } from '../../../election/mixnet/generators.ts'
-import { weightsOf } from '../../../election/mixnet/verify-shuffle.ts'
-import { createPaperCode } from '../../../election/paper-code.ts'
-import { signMessage } from '../../../election/schnorr.ts'
-import { createTicketDecryption, ticketBytes, verifyTicketDecryption } from '../../../ledger/ticket-proofs.ts'
+} from '../../../core/election/index.ts'
+import { challengeOf, challengesOf, permutationText } from '../../../core/election/mixnet/challenges.ts'
+import { generators } from '../../../core/election/mixnet/generators.ts'
+import { weightsOf } from '../../../core/election/mixnet/verify-shuffle.ts'
+import { createPaperCode } from '../../../core/election/paper-code.ts'
+import { signMessage } from '../../../core/election/schnorr.ts'
+import {
+  createTicketDecryption,
+  ticketBytes,
+  verifyTicketDecryption,
+} from '../../../core/ledger/tickets/ticket-proofs.ts'
 import { aQuestion } from '../../support/election/builders.ts'
 import { aFalseDecryption } from '../../support/election/false-factors.ts'
 import { type Inputs, type Row, sameRandom } from './inputs.ts'

@@ -1,15 +1,20 @@
 /** Derived secrets, commitments and identifiers. */
+
+import { Passages } from '../../../apps/enrolment/log-in-state.ts'
+import { uuidOfContents } from '../../../apps/office/drafts/exchange-drafts.ts'
+import type { Pen } from '../../../apps/office/offices.ts'
+import { fingerprintOf } from '../../../apps/office/voters/fixed-registers.ts'
+import type { Registered } from '../../../apps/office/voters/register.ts'
 import { ticketsHash } from '../../../client/enrolment/receipts.ts'
-import { GENERATOR } from '../../../crypto/index.ts'
-import { exchangeUuid, groupOf } from '../../../election/any/exchange.ts'
-import { ceremonyKeys } from '../../../election/ceremony/certificate.ts'
-import { sendMessage } from '../../../election/ceremony/share.ts'
-import { credentialSecret, nextEvent } from '../../../election/index.ts'
-import { logInNonce } from '../../../election/log-in.ts'
-import { Passages } from '../../../enrolment/passage.ts'
-import { commitmentTo, sharesRoot } from '../../../ledger/ceremony.ts'
-import type { ElectionDraft } from '../../../ledger/index.ts'
-import { pollDrafts } from '../../../ledger/poll.ts'
+import { GENERATOR } from '../../../core/crypto/index.ts'
+import { exchangeUuid, groupOf } from '../../../core/election/any/exchange.ts'
+import { ceremonyKeys } from '../../../core/election/ceremony/certificate.ts'
+import { sendMessage } from '../../../core/election/ceremony/share.ts'
+import { credentialSecret, nextEvent } from '../../../core/election/index.ts'
+import { logInNonce } from '../../../core/election/log-in.ts'
+import { commitmentTo, sharesRoot } from '../../../core/ledger/ceremony/ceremony.ts'
+import { pollDrafts } from '../../../core/ledger/elections/poll.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { seal } from '../../../node/keys/keystore.ts'
 import {
   type CeremonyPlace,
@@ -20,12 +25,8 @@ import {
   trusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
 import { draftHash } from '../../../node/trustee/views.ts'
-import { uuidOfContents } from '../../../office/drafts/exchange-drafts.ts'
-import type { Pen } from '../../../office/offices.ts'
-import { fingerprintOf } from '../../../office/voters/fixed-registers.ts'
-import type { Registered } from '../../../office/voters/register.ts'
 import { aQuestion } from '../../support/election/builders.ts'
-import { aDraft } from '../../support/ledger-builders.ts'
+import { aDraft } from '../../support/ledger/ledger-builders.ts'
 import type { Inputs, Row } from './inputs.ts'
 
 function placeOf(the: Inputs): CeremonyPlace {

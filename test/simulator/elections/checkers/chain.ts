@@ -1,7 +1,7 @@
 /** Plain readings of blocks and records that several checkers need. */
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
-import type { RollEntry } from '../../../../election/index.ts'
-import type { ElectionDraft, ElectionRecord } from '../../../../ledger/index.ts'
+import type { RollEntry } from '../../../../core/election/index.ts'
+import type { ElectionDraft, ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Final } from '../types.ts'
 
 export function hex(bytes: Uint8Array): string {

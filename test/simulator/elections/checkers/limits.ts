@@ -1,5 +1,5 @@
 /** No party passes its limits. The numbers are those of docs/protocol.md, written down again. */
-import type { Transaction } from '../../../../ledger/index.ts'
+import type { Transaction } from '../../../../core/ledger/index.ts'
 import type { CreateChecker, Final, Truth } from '../types.ts'
 import { VERSION } from '../world/cast.ts'
 import { electionIn, hex } from './chain.ts'

@@ -4,7 +4,7 @@
  * on paper. No attacker learns the private key.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
-import type { ElectionRecord, Transaction } from '../../../../ledger/index.ts'
+import type { ElectionRecord, Transaction } from '../../../../core/ledger/index.ts'
 import type { CreateChecker, Final, TrusteeAct, Truth } from '../types.ts'
 import { electionIn, hex } from './chain.ts'
 

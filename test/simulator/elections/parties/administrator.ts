@@ -1,7 +1,7 @@
 /** The administrator drafts the elections of a run. A faulty one also drafts others, on which its tricks work. */
-import { base58Digits } from '../../../../election/index.ts'
-import type { ElectionDraft, Transaction } from '../../../../ledger/index.ts'
-import { aDraft, keyOf } from '../../../support/ledger-builders.ts'
+import { base58Digits } from '../../../../core/election/index.ts'
+import type { ElectionDraft, Transaction } from '../../../../core/ledger/index.ts'
+import { aDraft, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import { heldBy } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
 import type { Step } from '../types.ts'

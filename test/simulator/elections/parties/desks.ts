@@ -1,20 +1,25 @@
-/** Voters log in at three enrolment desks, and the registrars make the roll from the desks' evidence with `enrolment/`. */
+/** Voters log in at three enrolment desks, and the registrars make the roll from the desks' evidence with `apps/enrolment/`. */
 import { generateKeyPairSync } from 'node:crypto'
 import { type JWK, SignJWT } from 'jose'
-import { toHex } from '../../../../base/index.ts'
+import { Book } from '../../../../apps/enrolment/book.ts'
+import { writeEvidence } from '../../../../apps/enrolment/evidence.ts'
+import { makeRolls } from '../../../../apps/enrolment/roll.ts'
+import type { Terms } from '../../../../apps/enrolment/terms.ts'
+import { writeRoll } from '../../../../apps/office/voters/credentials.ts'
+import { type RollFile, readRoll } from '../../../../apps/office/voters/roll.ts'
 import type { Entry, HandedTicket } from '../../../../client/index.ts'
-import { anyBallotJson } from '../../../../election/any/index.ts'
-import { type AnyElection, createEnrolment, logInNonce, type RollEntry } from '../../../../election/index.ts'
-import { Book } from '../../../../enrolment/book.ts'
-import { writeEvidence } from '../../../../enrolment/evidence.ts'
-import { makeRolls } from '../../../../enrolment/roll.ts'
-import type { Terms } from '../../../../enrolment/terms.ts'
-import { preparedElection } from '../../../../ledger/index.ts'
-import { writeRoll } from '../../../../office/voters/credentials.ts'
-import { type RollFile, readRoll } from '../../../../office/voters/roll.ts'
-import { aDeskKey } from '../../../support/enrolment-desk.ts'
-import { memoryDatabase } from '../../../support/memory-database.ts'
-import { privateKeyOf, seededRandom } from '../../../support/parties.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { anyBallotJson } from '../../../../core/election/any/index.ts'
+import {
+  type AnyElection,
+  createEnrolment,
+  logInNonce,
+  type RollEntry,
+} from '../../../../core/election/index.ts'
+import { preparedElection } from '../../../../core/ledger/index.ts'
+import { privateKeyOf, seededRandom } from '../../../support/basics/parties.ts'
+import { aDeskKey } from '../../../support/enrolment/enrolment-desk.ts'
+import { memoryDatabase } from '../../../support/storage/memory-database.ts'
 import type { Contest, Person } from '../types.ts'
 import { ABSTAINER, DESKS, REGISTRARS, VOTERS } from '../world/cast.ts'
 import { exchangesIn } from '../world/contests.ts'

@@ -1,26 +1,27 @@
-/** The registrars publish and sign rolls with the functions of `office/`, strike off voters on paper, and state the paper count. */
-import { equalBytes, fromHex, ok, refuse, toHex } from '../../../../base/index.ts'
+/** The registrars publish and sign rolls with the functions of `apps/office/`, strike off voters on paper, and state the paper count. */
+
+import { checkLines } from '../../../../apps/desk/polling/checked.ts'
+import { TEXTS } from '../../../../apps/desk/texts/en.ts'
+import { OfficeError } from '../../../../apps/office/error.ts'
+import { writeExchangedRoll } from '../../../../apps/office/exchange/roll.ts'
+import { checkRoll, publishRoll, type RollFile, signRoll } from '../../../../apps/office/voters/roll.ts'
 import type { Client } from '../../../../client/index.ts'
-import { checkLines } from '../../../../desk/polling/checked.ts'
-import { TEXTS } from '../../../../desk/texts/en.ts'
+import { equalBytes, fromHex, ok, refuse, toHex } from '../../../../core/base/index.ts'
 import {
   compareCredentials,
   payloadHash,
   publicCredential,
   publicCredentialsJson,
   type RollEntry,
-} from '../../../../election/index.ts'
+} from '../../../../core/election/index.ts'
 import {
   agreedTotals,
   type ElectionRecord,
   splitStrikes,
   splitTicketStrikes,
   type Transaction,
-} from '../../../../ledger/index.ts'
-import { OfficeError } from '../../../../office/error.ts'
-import { writeExchangedRoll } from '../../../../office/exchange/roll.ts'
-import { checkRoll, publishRoll, type RollFile, signRoll } from '../../../../office/voters/roll.ts'
-import { keyOf, privateKeyOf } from '../../../support/parties.ts'
+} from '../../../../core/ledger/index.ts'
+import { keyOf, privateKeyOf } from '../../../support/basics/parties.ts'
 import type { Dice } from '../../types.ts'
 import type { Contest, Step } from '../types.ts'
 import { ABSTAINER, REGISTRARS, VOTERS } from '../world/cast.ts'

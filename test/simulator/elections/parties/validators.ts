@@ -1,6 +1,6 @@
 /** The operators of the validators decide on the upgrade, and on a validator that leaves. */
-import { atStep, governance, type Measure, motionStep, transactionId } from '../../../../ledger/index.ts'
-import { keyOf } from '../../../support/parties.ts'
+import { atStep, governance, type Measure, motionStep, transactionId } from '../../../../core/ledger/index.ts'
+import { keyOf } from '../../../support/basics/parties.ts'
 import type { Dice } from '../../types.ts'
 import { VALIDATORS, VERSION } from '../world/cast.ts'
 import type { World } from '../world/world.ts'

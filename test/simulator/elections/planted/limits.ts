@@ -9,7 +9,7 @@ export const LIMITS: readonly PlantedBug[] = [
     rule: 'agreed paper totals stand until as many registrars agree on others',
     edits: [
       {
-        file: 'ledger/paper-totals.ts',
+        file: 'core/ledger/paper/paper-totals.ts',
         find: 'return record.safeguards === undefined ? agreementOf(record)?.totals : record.safeguards.agreement?.totals',
         replace: 'return agreementOf(record)?.totals',
       },
@@ -22,7 +22,11 @@ export const LIMITS: readonly PlantedBug[] = [
     name: 'paper-totals-beyond-the-roll',
     rule: 'paper totals cannot exceed the roll',
     edits: [
-      { file: 'ledger/paper-totals.ts', find: 'if (ballots > voters) return', replace: 'if (false) return' },
+      {
+        file: 'core/ledger/paper/paper-totals.ts',
+        find: 'if (ballots > voters) return',
+        replace: 'if (false) return',
+      },
     ],
     convictedBy: ['limits'],
     profile: 'other-totals',
@@ -32,8 +36,8 @@ export const LIMITS: readonly PlantedBug[] = [
     name: 'time-beyond-the-calendar',
     rule: 'a draft closes before the year 10000, and later times of older drafts are written as that year',
     edits: [
-      { file: 'ledger/new-draft.ts', find: 'faultOfClosing(draft) ??', replace: '' },
-      { file: 'base/words.ts', find: 'return Math.min(ms, LAST_CALENDAR_MS)', replace: 'return ms' },
+      { file: 'core/ledger/elections/new-draft.ts', find: 'faultOfClosing(draft) ??', replace: '' },
+      { file: 'core/base/words.ts', find: 'return Math.min(ms, LAST_CALENDAR_MS)', replace: 'return ms' },
     ],
     convictedBy: ['answers'],
     profile: 'far-future',
@@ -44,7 +48,7 @@ export const LIMITS: readonly PlantedBug[] = [
     rule: 'a credential casts at most six ballots in a minute',
     edits: [
       {
-        file: 'ledger/ballot-rate.ts',
+        file: 'core/ledger/transactions/ballot-rate.ts',
         find: 'return ballots < MAX_BALLOTS_PER_MINUTE',
         replace: 'return true',
       },
@@ -56,7 +60,13 @@ export const LIMITS: readonly PlantedBug[] = [
   {
     name: 'drafts-without-end',
     rule: 'an administrator has a share of the live elections',
-    edits: [{ file: 'ledger/draft-places.ts', find: 'if (own + needed > share)', replace: 'if (false)' }],
+    edits: [
+      {
+        file: 'core/ledger/elections/draft-places.ts',
+        find: 'if (own + needed > share)',
+        replace: 'if (false)',
+      },
+    ],
     convictedBy: ['limits'],
     profile: 'draft-flood',
     seeds: { from: 1, count: 1 },
@@ -85,7 +95,13 @@ export const LIMITS: readonly PlantedBug[] = [
   {
     name: 'rolls-without-end',
     rule: 'a registrar replaces its roll at most eight times',
-    edits: [{ file: 'ledger/check.ts', find: 'if (step > MAX_ROLL_REPLACEMENTS)', replace: 'if (false)' }],
+    edits: [
+      {
+        file: 'core/ledger/transactions/check.ts',
+        find: 'if (step > MAX_ROLL_REPLACEMENTS)',
+        replace: 'if (false)',
+      },
+    ],
     convictedBy: ['limits'],
     profile: 'roll-flood',
     seeds: SEEDS,
@@ -116,7 +132,7 @@ export const LIMITS: readonly PlantedBug[] = [
     rule: 'a turn to shuffle is as long as an honest trustee needs',
     edits: [
       {
-        file: 'ledger/mixing.ts',
+        file: 'core/ledger/mixing/mixing.ts',
         find: 'moment.time + turnMs(election, moment)',
         replace: 'moment.time + 1',
       },

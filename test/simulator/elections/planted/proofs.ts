@@ -17,7 +17,11 @@ export const PROOFS: readonly PlantedBug[] = [
     name: 'trustee-vetoes-result',
     rule: 'a partial decryption proves its factors',
     edits: [
-      { file: 'ledger/verify.ts', find: 'return factorProof === undefined ||', replace: 'return true ||' },
+      {
+        file: 'core/ledger/transactions/verify.ts',
+        find: 'return factorProof === undefined ||',
+        replace: 'return true ||',
+      },
     ],
     convictedBy: ['ending'],
     profile: 'false-factor',
@@ -26,7 +30,13 @@ export const PROOFS: readonly PlantedBug[] = [
   {
     name: 'trustee-chooses-ranked-result',
     rule: 'a decryption of shuffled ballots proves its factors',
-    edits: [{ file: 'ledger/mixing.ts', find: '(factorProof !== undefined &&\n', replace: '(false &&\n' }],
+    edits: [
+      {
+        file: 'core/ledger/mixing/mixing.ts',
+        find: '(factorProof !== undefined &&\n',
+        replace: '(false &&\n',
+      },
+    ],
     convictedBy: ['result'],
     profile: 'false-factor',
     // A ranked election comes first here. In an exchange the same bug spoils the roll, which `ending` notices.
@@ -67,7 +77,7 @@ export const PROOFS: readonly PlantedBug[] = [
     rule: 'the batch verifier searches for marks only in bytes that no other party chose',
     edits: [
       {
-        file: 'election/batch-plan.ts',
+        file: 'core/election/batch-plan.ts',
         find: "uuid: toHex(mark('uuid', 0)),",
         replace: 'uuid: election.uuid,',
       },

@@ -5,7 +5,9 @@ export const REPLAYS: readonly PlantedBug[] = [
   {
     name: 'replaced-roll-replayed',
     rule: 'a chunk of a roll counts only in its step [S1]',
-    edits: [{ file: 'ledger/check.ts', find: 'if (!stepped.ok) return stepped', replace: '' }],
+    edits: [
+      { file: 'core/ledger/transactions/check.ts', find: 'if (!stepped.ok) return stepped', replace: '' },
+    ],
     convictedBy: ['once'],
     profile: 'replay',
     seeds: { from: 1, count: 150 },
@@ -15,7 +17,7 @@ export const REPLAYS: readonly PlantedBug[] = [
     rule: 'a part of a shuffle or decryption counts only in its step [S1] [S2]',
     edits: [
       {
-        file: 'ledger/mixing.ts',
+        file: 'core/ledger/mixing/mixing.ts',
         find: 'return step.ok ? checkContent(election, part) : step',
         replace: 'return checkContent(election, part)',
       },
@@ -27,7 +29,7 @@ export const REPLAYS: readonly PlantedBug[] = [
   {
     name: 'motion-replayed',
     rule: 'a motion counts only in its step, and so do its approvals [S4]',
-    edits: [{ file: 'ledger/governance.ts', find: 'if (!step.ok) return step', replace: '' }],
+    edits: [{ file: 'core/ledger/governance/governance.ts', find: 'if (!step.ok) return step', replace: '' }],
     convictedBy: ['once'],
     profile: 'replay',
     seeds: { from: 1, count: 150 },

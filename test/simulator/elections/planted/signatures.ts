@@ -9,12 +9,16 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: "an exchange counts only with its election's registrars, and once for a weight and group",
     edits: [
       {
-        file: 'ledger/exchange.ts',
+        file: 'core/ledger/elections/exchange.ts',
         find: 'if (registrarsText(exchange.draft) === registrarsText(election.draft)) return undefined',
         replace: 'return undefined',
       },
-      { file: 'ledger/exchange.ts', find: 'return safeguards?.draftedAt ?? 0', replace: 'return 0' },
-      { file: 'ledger/exchange.ts', find: 'if (isVacant(stated, counting)) ', replace: '' },
+      {
+        file: 'core/ledger/elections/exchange.ts',
+        find: 'return safeguards?.draftedAt ?? 0',
+        replace: 'return 0',
+      },
+      { file: 'core/ledger/elections/exchange.ts', find: 'if (isVacant(stated, counting)) ', replace: '' },
     ],
     // The registrars also compare the total weight with their list. If they refuse the roll, the election never opens.
     convictedBy: ['result', 'ending'],
@@ -26,7 +30,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: "the desk checks another registrar's strikes against its own register",
     edits: [
       {
-        file: 'desk/polling/checked.ts',
+        file: 'apps/desk/polling/checked.ts',
         find: 'known === undefined ? names.has(nameKey(name)) : nameKey(known.name) !== nameKey(name)',
         replace: 'false',
       },
@@ -40,7 +44,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: 'a registrar compares the people of a roll',
     edits: [
       {
-        file: 'office/voters/compare.ts',
+        file: 'apps/office/voters/compare.ts',
         find: 'if (strangers.length + missing.length + reweighted.length > 0)',
         replace: 'if (register.length !== list.length)',
       },
@@ -52,7 +56,9 @@ export const SIGNATURES: readonly PlantedBug[] = [
   {
     name: 'institution-named-falsely',
     rule: "a draft cannot give an institution's name to another key",
-    edits: [{ file: 'ledger/new-draft.ts', find: 'faultOfNames(draft, genesis) ??', replace: '' }],
+    edits: [
+      { file: 'core/ledger/elections/new-draft.ts', find: 'faultOfNames(draft, genesis) ??', replace: '' },
+    ],
     convictedBy: ['limits'],
     profile: 'false-name',
     seeds: SEEDS,
@@ -61,7 +67,11 @@ export const SIGNATURES: readonly PlantedBug[] = [
     name: 'one-desk-takes-a-vote',
     rule: 'an entry replaces or cancels another only if most desks hold it',
     edits: [
-      { file: 'enrolment/standing.ts', find: 'isCommon = reached !== undefined', replace: 'isCommon = true' },
+      {
+        file: 'apps/enrolment/standing.ts',
+        find: 'isCommon = reached !== undefined',
+        replace: 'isCommon = true',
+      },
     ],
     convictedBy: ['result', 'inclusion'],
     profile: 'stolen-log-in',
@@ -72,7 +82,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: 'a copy of a ticket gives way to the ticket with a proof',
     edits: [
       {
-        file: 'enrolment/standing.ts',
+        file: 'apps/enrolment/standing.ts',
         find: 'return tied === undefined ? [best.person] : [best.person, tied.person]',
         replace: 'return claims.map(({ person }) => person)',
       },
@@ -85,7 +95,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     name: 'one-voter-in-two-groups',
     rule: 'a ticket in reserve belongs to the group of the first ticket',
     edits: [
-      { file: 'enrolment/entry.ts', find: '?.groups}`)).size > 1)', replace: '?.groups}`)).size > 2)' },
+      { file: 'apps/enrolment/entry.ts', find: '?.groups}`)).size > 1)', replace: '?.groups}`)).size > 2)' },
     ],
     convictedBy: ['result'],
     profile: 'two-groups',
@@ -96,7 +106,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: 'letters without a register add no voter',
     edits: [
       {
-        file: 'enrolment/letters.ts',
+        file: 'apps/enrolment/letters.ts',
         find: 'if (exchanges.get(election)?.isReserve !== true)',
         replace: 'if (false)',
       },
@@ -110,7 +120,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: 'an e-mail address counts only if the provider has verified it',
     edits: [
       {
-        file: 'enrolment/people.ts',
+        file: 'apps/enrolment/people.ts',
         find: "return verified !== true && verified !== 'true'",
         replace: 'return verified === false',
       },

@@ -1,10 +1,10 @@
 /** Changes one value anywhere in a transaction and signs it again. It knows no kind of transaction, so it covers new ones. */
-import { equalBytes, toHex, unwrap } from '../../../../base/index.ts'
-import { sha256 } from '../../../../crypto/index.ts'
-import { signAnyBallot } from '../../../../election/any/index.ts'
-import { type AnyBallot, decodeAnyBallot, encodeAnyBallot } from '../../../../election/index.ts'
-import { identified, type Transaction, transactionId } from '../../../../ledger/index.ts'
-import { seededRandom } from '../../../support/parties.ts'
+import { equalBytes, toHex, unwrap } from '../../../../core/base/index.ts'
+import { sha256 } from '../../../../core/crypto/index.ts'
+import { signAnyBallot } from '../../../../core/election/any/index.ts'
+import { type AnyBallot, decodeAnyBallot, encodeAnyBallot } from '../../../../core/election/index.ts'
+import { identified, type Transaction, transactionId } from '../../../../core/ledger/index.ts'
+import { seededRandom } from '../../../support/basics/parties.ts'
 import type { Play, Scene } from '../types.ts'
 
 /** Returns the values that may replace a value; none if it is to stay. */

@@ -1,4 +1,4 @@
-import { modOrder } from '../../../../crypto/index.ts'
+import { modOrder } from '../../../../core/crypto/index.ts'
 import type { Trick } from '../types.ts'
 
 /** More than the pool keeps of one voter. */

@@ -1,4 +1,4 @@
-import { keyOf } from '../../../support/parties.ts'
+import { keyOf } from '../../../support/basics/parties.ts'
 import { aSideDraft, sideUuid, signedDraft } from '../parties/administrator.ts'
 import type { Play, Scene, Trick } from '../types.ts'
 

@@ -1,4 +1,4 @@
-import { ORDER } from '../../../../crypto/index.ts'
+import { ORDER } from '../../../../core/crypto/index.ts'
 import type { Trick } from '../types.ts'
 import { changing } from './changes.ts'
 

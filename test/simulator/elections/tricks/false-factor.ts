@@ -1,4 +1,4 @@
-import { unwrap } from '../../../../base/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
 import {
   encodePoint,
   GENERATOR,
@@ -10,20 +10,20 @@ import {
   pointToHex,
   randomScalar,
   sha256,
-} from '../../../../crypto/index.ts'
-import { encodeLongDecryption } from '../../../../election/any/index.ts'
+} from '../../../../core/crypto/index.ts'
+import { encodeLongDecryption } from '../../../../core/election/any/index.ts'
 import {
   decodeTally,
   type EncryptedTally,
   encodePartialDecryption,
   type PartialDecryption,
   proveFactors,
-} from '../../../../election/index.ts'
-import { invert } from '../../../../election/result.ts'
-import { electionOf, mixedTallyOf } from '../../../../ledger/index.ts'
+} from '../../../../core/election/index.ts'
+import { invert } from '../../../../core/election/result.ts'
+import { electionOf, mixedTallyOf } from '../../../../core/ledger/index.ts'
 import { decryptionKey } from '../../../../node/trustee/acts.ts'
 import { dutyOf } from '../../../../node/trustee/duty.ts'
-import { seededRandom } from '../../../support/parties.ts'
+import { seededRandom } from '../../../support/basics/parties.ts'
 import { actorOn } from '../parties/trustees.ts'
 import type { Trick } from '../types.ts'
 

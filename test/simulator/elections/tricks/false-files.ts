@@ -1,7 +1,7 @@
 /** A registrar gives the others files in which the numbers are right and the people are not. */
-import { toHex } from '../../../../base/index.ts'
-import { splitStrikes } from '../../../../ledger/index.ts'
-import { keyOf } from '../../../support/parties.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { splitStrikes } from '../../../../core/ledger/index.ts'
+import { keyOf } from '../../../support/basics/parties.ts'
 import type { Trick } from '../types.ts'
 import { aPerson } from '../world/contests.ts'
 

@@ -1,4 +1,4 @@
-import { identified, type Transaction } from '../../../../ledger/index.ts'
+import { identified, type Transaction } from '../../../../core/ledger/index.ts'
 import type { Trick } from '../types.ts'
 import { WAITING_MS } from '../world/cast.ts'
 

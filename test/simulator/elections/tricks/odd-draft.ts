@@ -1,5 +1,5 @@
-import type { ElectionDraft } from '../../../../ledger/index.ts'
-import { keyOf } from '../../../support/parties.ts'
+import type { ElectionDraft } from '../../../../core/ledger/index.ts'
+import { keyOf } from '../../../support/basics/parties.ts'
 import { aSideDraft, signedDraft } from '../parties/administrator.ts'
 import type { Play, Scene, Trick } from '../types.ts'
 import { TRUSTEES } from '../world/cast.ts'

@@ -1,5 +1,5 @@
-import { agreedTotals } from '../../../../ledger/index.ts'
-import { keyOf } from '../../../support/parties.ts'
+import { agreedTotals } from '../../../../core/ledger/index.ts'
+import { keyOf } from '../../../support/basics/parties.ts'
 import type { Trick } from '../types.ts'
 
 export const otherTotals: Trick = {

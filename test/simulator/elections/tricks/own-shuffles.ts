@@ -1,16 +1,22 @@
-import { unwrap } from '../../../../base/index.ts'
-import { createShuffle, encodeShuffle } from '../../../../election/any/index.ts'
-import { sealed, withRecord } from '../../../../ledger/election-state.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { createShuffle, encodeShuffle } from '../../../../core/election/any/index.ts'
 import {
   decodeTransaction,
   electionOf,
   rowsToShuffle,
   splitMixing,
   withStep,
-} from '../../../../ledger/index.ts'
-import { findElection, withElection } from '../../../../ledger/state.ts'
-import { archiveOf, type View } from '../../../support/certified-peers.ts'
-import { extend, keyOf, recordOf, seededRandom, type TestChain } from '../../../support/ledger-builders.ts'
+} from '../../../../core/ledger/index.ts'
+import { sealed, withRecord } from '../../../../core/ledger/state/election-state.ts'
+import { findElection, withElection } from '../../../../core/ledger/state/state.ts'
+import { archiveOf, type View } from '../../../support/client/certified-peers.ts'
+import {
+  extend,
+  keyOf,
+  recordOf,
+  seededRandom,
+  type TestChain,
+} from '../../../support/ledger/ledger-builders.ts'
 import { recountFrom } from '../parties/trustees.ts'
 import type { Scene, Trick } from '../types.ts'
 import { electionsIn } from '../world/site.ts'

@@ -1,4 +1,4 @@
-import { checkTransaction } from '../../../../ledger/index.ts'
+import { checkTransaction } from '../../../../core/ledger/index.ts'
 import type { Trick } from '../types.ts'
 
 /** Maximum times that one transaction is sent again. */

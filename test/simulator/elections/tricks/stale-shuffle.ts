@@ -1,4 +1,4 @@
-import type { Transaction } from '../../../../ledger/index.ts'
+import type { Transaction } from '../../../../core/ledger/index.ts'
 import type { Trick } from '../types.ts'
 
 const MAX_REPLAYS = 2

@@ -1,4 +1,4 @@
-import { electionOf } from '../../../../ledger/index.ts'
+import { electionOf } from '../../../../core/ledger/index.ts'
 import { exchangeBallotOf } from '../parties/voters.ts'
 import type { Trick } from '../types.ts'
 import { DESKS } from '../world/cast.ts'

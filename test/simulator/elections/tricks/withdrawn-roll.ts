@@ -1,7 +1,7 @@
 /** A registrar replaces its own roll. */
-import type { RollEntry } from '../../../../election/index.ts'
-import { splitRoll, type TransactionOf, type Unsigned, withStep } from '../../../../ledger/index.ts'
-import { keyOf } from '../../../support/parties.ts'
+import type { RollEntry } from '../../../../core/election/index.ts'
+import { splitRoll, type TransactionOf, type Unsigned, withStep } from '../../../../core/ledger/index.ts'
+import { keyOf } from '../../../support/basics/parties.ts'
 import { rollOf } from '../parties/registrars.ts'
 import type { Scene, Trick } from '../types.ts'
 

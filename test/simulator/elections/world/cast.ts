@@ -1,9 +1,9 @@
 /** The parties of every run, and their keys. All runs have the same ones, so that they can share computations (`remembered.ts`). */
-import { sign } from '../../../../crypto/index.ts'
-import type { Genesis, Transaction, Unsigned } from '../../../../ledger/index.ts'
-import { signingBytes } from '../../../../ledger/transaction-ssz.ts'
+import { sign } from '../../../../core/crypto/index.ts'
+import type { Genesis, Transaction, Unsigned } from '../../../../core/ledger/index.ts'
+import { signingBytes } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { trusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
-import { aGenesis, privateKeyOf } from '../../../support/ledger-builders.ts'
+import { aGenesis, privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 import { seedOf, trusteeNamed } from '../../../support/trustees/material.ts'
 import type { TrusteeSet } from '../types.ts'
 

@@ -1,5 +1,7 @@
 /** The elections of a run, their voters, and how these want to vote. */
-import { exchangeUuid, groupOf } from '../../../../election/any/index.ts'
+
+import { exchangeDrafts } from '../../../../apps/office/drafts/exchange-drafts.ts'
+import { exchangeUuid, groupOf } from '../../../../core/election/any/index.ts'
 import {
   type AnyQuestion,
   createCredential,
@@ -7,10 +9,9 @@ import {
   isLists,
   isNumbers,
   publicCredential,
-} from '../../../../election/index.ts'
-import { type ElectionDraft, type PaperTotals, pollDrafts } from '../../../../ledger/index.ts'
-import { exchangeDrafts } from '../../../../office/drafts/exchange-drafts.ts'
-import { aDraft, GENESIS_TIME, keyOf, seededRandom } from '../../../support/ledger-builders.ts'
+} from '../../../../core/election/index.ts'
+import { type ElectionDraft, type PaperTotals, pollDrafts } from '../../../../core/ledger/index.ts'
+import { aDraft, GENESIS_TIME, keyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { heldBy } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
 import type { Answers, Contest, Kind, Person, Plan } from '../types.ts'

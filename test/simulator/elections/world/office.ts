@@ -1,16 +1,16 @@
 /**
- * Lets the functions of `office/` read the run's node. They take files and ask peers over HTTP, so they get a directory,
+ * Lets the functions of `apps/office/` read the run's node. They take files and ask peers over HTTP, so they get a directory,
  * and `fetch` is replaced by the node's handlers. They run while the virtual time stands still.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { concatAll } from '../../../../base/index.ts'
-import { genesisFile } from '../../../../ledger/index.ts'
+import { OfficeError } from '../../../../apps/office/error.ts'
+import type { NetworkOptions } from '../../../../apps/office/network.ts'
+import type { Desk } from '../../../../apps/office/prompter.ts'
+import { concatAll } from '../../../../core/base/index.ts'
+import { genesisFile } from '../../../../core/ledger/index.ts'
 import { answerBody, WEB_PROTOCOLS, webPath } from '../../../../network/index.ts'
-import type { Desk } from '../../../../office/desk.ts'
-import { OfficeError } from '../../../../office/error.ts'
-import type { NetworkOptions } from '../../../../office/network.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import type { Site } from './site.ts'
 import type { World } from './world.ts'
 

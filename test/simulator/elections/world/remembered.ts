@@ -2,10 +2,10 @@
  * Lets the runs of a process share the results of group operations and signatures. Each result depends only on its
  * arguments, so a run is the same without this, only slower. The product's code still decides what is computed.
  */
-import { arithmetic, GENERATOR, type Point } from '../../../../crypto/index.ts'
-import { startSecretSums } from '../../../../crypto/kernel/start.ts'
-import { OPENSSL } from '../../../../crypto/openssl.ts'
-import { provideSecrets } from '../../../../crypto/secrets.ts'
+import { arithmetic, GENERATOR, type Point } from '../../../../core/crypto/index.ts'
+import { startSecretSums } from '../../../../core/crypto/kernel/start.ts'
+import { OPENSSL } from '../../../../core/crypto/openssl.ts'
+import { provideSecrets } from '../../../../core/crypto/secrets.ts'
 
 /** Maximum results of one function. They take some dozen megabytes. */
 const MAX_REMEMBERED = 50_000

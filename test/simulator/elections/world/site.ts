@@ -2,9 +2,10 @@
  * One whole node whose blocks the run certifies with the validators' keys, in place of agreement. Clients, the API and
  * operators ask this node through the product's own handlers.
  */
-import { fromUtf8, quorum } from '../../../../base/index.ts'
+
 import { createReader } from '../../../../client/connect.ts'
 import { clientOf, type ElectionWithCeremony, type Trust } from '../../../../client/index.ts'
+import { fromUtf8, quorum } from '../../../../core/base/index.ts'
 import {
   type Decoded,
   electionCeremony,
@@ -14,19 +15,19 @@ import {
   genesisFile,
   networkIdOf,
   type State,
-} from '../../../../ledger/index.ts'
+} from '../../../../core/ledger/index.ts'
 import { type Answerer, NetworkError, type Transport, withAnswerer } from '../../../../network/index.ts'
 import { endpointsOf } from '../../../../node/http/endpoints.ts'
 import { type Clock, SILENT } from '../../../../node/index.ts'
 import { Instruments } from '../../../../node/metrics/instruments.ts'
 import { createReadings } from '../../../../node/metrics/readings.ts'
 import { type RunningNode, startNode } from '../../../../node/node.ts'
+import { createApi } from '../../../../node/web/api/addresses.ts'
+import { ApiError, type Reading } from '../../../../node/web/api/reading.ts'
 import { memoryJournal, memoryLastSigned } from '../../../../storage/index.ts'
-import { createApi } from '../../../../web/api/addresses.ts'
-import { ApiError, type Reading } from '../../../../web/api/reading.ts'
-import { aCertificate } from '../../../support/forged-blocks.ts'
-import { memoryDatabase } from '../../../support/memory-database.ts'
-import { seededRandom } from '../../../support/parties.ts'
+import { seededRandom } from '../../../support/basics/parties.ts'
+import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
+import { memoryDatabase } from '../../../support/storage/memory-database.ts'
 import type { Ask } from '../types.ts'
 import { VERIFIER } from './verifier.ts'
 

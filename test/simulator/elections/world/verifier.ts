@@ -1,15 +1,15 @@
 /** Verifies ballots as the threads of a node do: in their bytes, and with accelerators. Each verdict is computed once in a process. */
-import { toHex, unwrap } from '../../../../base/index.ts'
-import { arithmetic } from '../../../../crypto/index.ts'
+import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { arithmetic } from '../../../../core/crypto/index.ts'
 import {
   type BallotOutcome,
   decodeAnyBallot,
   isHomomorphic,
   verifyAnyBallots,
   verifySentBallots,
-} from '../../../../election/index.ts'
+} from '../../../../core/election/index.ts'
 import type { BallotJob, BallotVerifier } from '../../../../node/verifier/verifier.ts'
-import { seededRandom } from '../../../support/parties.ts'
+import { seededRandom } from '../../../support/basics/parties.ts'
 import { remembering } from './remembered.ts'
 
 const outcomeOf = remembering(

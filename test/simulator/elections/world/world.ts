@@ -12,11 +12,11 @@ import {
   type State,
   type Transaction,
   type Unsigned,
-} from '../../../../ledger/index.ts'
+} from '../../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../../network/index.ts'
 import type { Clock } from '../../../../node/index.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
-import { seededRandom } from '../../../support/parties.ts'
+import { seededRandom } from '../../../support/basics/parties.ts'
 import type { WriteLine } from '../../world/trace.ts'
 import type {
   Answers,

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../../base/index.ts'
-import { type Block, blockId, decodeBlock } from '../../../../ledger/index.ts'
+import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { type Block, blockId, decodeBlock } from '../../../../core/ledger/index.ts'
 import { backdater } from '../../../simulator/adversaries/backdater.ts'
 import { read } from '../../../simulator/adversaries/speech.ts'
 import { createDice } from '../../../simulator/dice.ts'

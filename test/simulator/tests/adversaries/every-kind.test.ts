@@ -1,6 +1,6 @@
 /** What every kind of adversary must be, whatever it does: decided by its dice, modest, and not to be confused by what others say. */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../../crypto/index.ts'
+import { sha256 } from '../../../../core/crypto/index.ts'
 import { encodeCertifiedBlock, encodeTransactionBatch } from '../../../../network/index.ts'
 import { ADVERSARIES } from '../../../simulator/adversaries/index.ts'
 import { write } from '../../../simulator/adversaries/speech.ts'

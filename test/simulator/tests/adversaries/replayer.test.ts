@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../../base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import { decodeEnvelope } from '../../../../network/index.ts'
 import { replayer } from '../../../simulator/adversaries/replayer.ts'
 import { write } from '../../../simulator/adversaries/speech.ts'

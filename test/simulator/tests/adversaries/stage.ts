@@ -3,7 +3,6 @@
  * what it can do. Everything follows from the seed.
  */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../../base/index.ts'
 import {
   authenticate,
   type BlockId,
@@ -13,7 +12,8 @@ import {
   type StatementOf,
   statementBytes,
 } from '../../../../consensus/index.ts'
-import { ballotId } from '../../../../election/index.ts'
+import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { ballotId } from '../../../../core/election/index.ts'
 import {
   type Block,
   blockId,
@@ -23,7 +23,7 @@ import {
   encodeBlock,
   encodeTransaction,
   executeBlock,
-} from '../../../../ledger/index.ts'
+} from '../../../../core/ledger/index.ts'
 import { read, type Said, write } from '../../../simulator/adversaries/speech.ts'
 import { createDice } from '../../../simulator/dice.ts'
 import type { Adversary, Gossiped, Hands, MadeBallot, Sending } from '../../../simulator/types.ts'
@@ -40,7 +40,7 @@ import {
   keyOf,
   recordOf,
   type TestChain,
-} from '../../../support/ledger-builders.ts'
+} from '../../../support/ledger/ledger-builders.ts'
 
 export const TIMING = { roundTimeoutMs: 500, roundTimeoutStepMs: 250, roundTimeoutCapMs: 2000 }
 export const N = 4

@@ -1,7 +1,7 @@
 /** Convictions by the checkers of blocks: agreement, validity. */
 import assert from 'node:assert/strict'
-import { fromHex, unwrap } from '../../../../base/index.ts'
-import { type Block, decodeBlock } from '../../../../ledger/index.ts'
+import { fromHex, unwrap } from '../../../../core/base/index.ts'
+import { type Block, decodeBlock } from '../../../../core/ledger/index.ts'
 import type { Happening } from '../../../simulator/types.ts'
 import { type Committed, committing, convicts, withBlock } from './convictions.ts'
 import {

@@ -1,7 +1,13 @@
 /** Ways to spoil the honest run, and to see who is convicted. */
 import assert from 'node:assert/strict'
-import { toHex, unwrap } from '../../../../base/index.ts'
-import { type Block, blockId, decodeBlock, encodeBlock, transactionsRoot } from '../../../../ledger/index.ts'
+import { toHex, unwrap } from '../../../../core/base/index.ts'
+import {
+  type Block,
+  blockId,
+  decodeBlock,
+  encodeBlock,
+  transactionsRoot,
+} from '../../../../core/ledger/index.ts'
 import type { Happening } from '../../../simulator/types.ts'
 import { BLOCKS, certificateOf, changed, judge } from './honest-run.ts'
 

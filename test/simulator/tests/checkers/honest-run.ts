@@ -3,7 +3,7 @@
  * observer, four heights. In the second height commits get lost and a round change follows; the third closes the election, the
  * fourth has its result. Tests change single happenings and see who is convicted.
  */
-import { toHex } from '../../../../base/index.ts'
+
 import {
   encodeCertificate,
   encodeEvidence,
@@ -15,8 +15,9 @@ import {
   type StatementOf,
   statementBytes,
 } from '../../../../consensus/index.ts'
-import { ballotId } from '../../../../election/index.ts'
-import { blockId, encodeBlock, encodeTransaction } from '../../../../ledger/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { ballotId } from '../../../../core/election/index.ts'
+import { blockId, encodeBlock, encodeTransaction } from '../../../../core/ledger/index.ts'
 import { encodeEnvelope } from '../../../../network/index.ts'
 import { CHECKERS } from '../../../simulator/checkers/index.ts'
 import type { Facts, Happening, MadeBallot, Seat } from '../../../simulator/types.ts'
@@ -33,7 +34,7 @@ import {
   keyOf,
   recordOf,
   signAs,
-} from '../../../support/ledger-builders.ts'
+} from '../../../support/ledger/ledger-builders.ts'
 
 export const N = 4
 const chain = aChain(aGenesis({ validators: N }))

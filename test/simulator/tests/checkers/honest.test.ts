@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { CHECKERS } from '../../../simulator/checkers/index.ts'
-import { importsOf } from '../../../support/architecture-rules.ts'
-import { sourceFiles } from '../../../support/source-files.ts'
+import { importsOf } from '../../../support/source/architecture-rules.ts'
+import { sourceFiles } from '../../../support/source/source-files.ts'
 import { honestRun, judge } from './honest-run.ts'
 
 describe('every checker', () => {

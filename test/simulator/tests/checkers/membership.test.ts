@@ -1,6 +1,6 @@
 /** The checkers' recount of who the validators are, against chains of the ledger's making. */
 import assert from 'node:assert/strict'
-import { toHex } from '../../../../base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import {
   type Block,
   type BlockHeader,
@@ -8,12 +8,12 @@ import {
   encodeTransaction,
   type OfficeChange,
   type Transaction,
-} from '../../../../ledger/index.ts'
+} from '../../../../core/ledger/index.ts'
 import { CHECKERS } from '../../../simulator/checkers/index.ts'
 import { Sets } from '../../../simulator/checkers/sets.ts'
 import type { Facts, Happening } from '../../../simulator/types.ts'
-import { aChange, aMotionFor, anAcceptance, anApproval } from '../../../support/governance-builders.ts'
-import { aChain, aGenesis, extend, keyOf, type TestChain } from '../../../support/ledger-builders.ts'
+import { aChange, aMotionFor, anAcceptance, anApproval } from '../../../support/ledger/governance-builders.ts'
+import { aChain, aGenesis, extend, keyOf, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 import { facts } from './honest-run.ts'
 
 const NOTICE = 2

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { toHex, unwrap } from '../../../../base/index.ts'
 import {
   decodeEvidence,
   encodeMessage,
@@ -8,13 +7,14 @@ import {
   type StatementKind,
   statementBytes,
 } from '../../../../consensus/index.ts'
+import { toHex, unwrap } from '../../../../core/base/index.ts'
 import {
   blockId,
   decodeBlock,
   decodeTransaction,
   encodeTransaction,
   transactionsRoot,
-} from '../../../../ledger/index.ts'
+} from '../../../../core/ledger/index.ts'
 import { encodeEnvelope } from '../../../../network/index.ts'
 import { evidenceTransaction } from '../../../../node/agreement/evidence.ts'
 import { readAccusation, readBallot, readBlock, readDecryption } from '../../../simulator/checkers/blocks.ts'

@@ -8,8 +8,8 @@ import { TRICKS } from '../../../simulator/elections/tricks/index.ts'
 import { copyWith, edited } from '../../../simulator/planted/copy.ts'
 import { PLANTED } from '../../../simulator/planted/index.ts'
 import { runPlanted, verdictOn } from '../../../simulator/planted/run.ts'
-import { ROOT, SOURCE_FOLDERS } from '../../../support/source-files.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { ROOT, SOURCE_FOLDERS } from '../../../support/source/source-files.ts'
 
 /** What is left of a file after all edits of a bug. */
 function after(edits: (typeof PLANTED)[number]['edits'], file: string): string {

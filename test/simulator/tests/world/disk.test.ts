@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { concat } from '../../../../base/index.ts'
+import { concat } from '../../../../core/base/index.ts'
 import type { Files } from '../../../../storage/index.ts'
 import { createDice } from '../../../simulator/dice.ts'
 import { Disk } from '../../../simulator/world/disk.ts'

@@ -3,7 +3,7 @@
  * signatures of others into justifications, complete or not, and sends each message to a random part of the network.
  */
 import { MAX_ROUND, type Message, type Signed } from '../../../../consensus/index.ts'
-import type { Adversary, AdversaryView } from '../../consensus-network.ts'
+import type { Adversary, AdversaryView } from '../consensus-network.ts'
 
 const REMEMBERED = 400
 

@@ -3,7 +3,7 @@
  * with and without a prepared block. Equivocators that share one memory cooperate: all of them tell each half only about its own block.
  */
 import { type Message, proposerOf, quorum, type Signed } from '../../../../consensus/index.ts'
-import type { Adversary, AdversaryView } from '../../consensus-network.ts'
+import type { Adversary, AdversaryView } from '../consensus-network.ts'
 
 /** Shared by equivocators that cooperate: the half of the network that was shown each block. */
 export type SharedMemory = Map<string, readonly number[]>

@@ -4,7 +4,7 @@
  * round.
  */
 import { type Message, proposerOf, quorum, type Signed } from '../../../../consensus/index.ts'
-import type { Adversary, AdversaryView } from '../../consensus-network.ts'
+import type { Adversary, AdversaryView } from '../consensus-network.ts'
 
 export function usurper(): Adversary {
   const done = new Set<string>()

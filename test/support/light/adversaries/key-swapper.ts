@@ -1,6 +1,6 @@
 /** Shows true headers with wrong keys: its own ones, either as the current or as the next validators. */
 
-import { keyOf } from '../../parties.ts'
+import { keyOf } from '../../basics/parties.ts'
 import type { LightChain } from '../chain.ts'
 import { honestAnswer, type LightPeer, sending } from '../peers.ts'
 

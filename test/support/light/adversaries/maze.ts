@@ -4,9 +4,9 @@
  */
 
 import { MAX_HEIGHT } from '../../../../consensus/index.ts'
-import { sha256 } from '../../../../crypto/index.ts'
-import { validatorsRoot } from '../../../../ledger/index.ts'
-import { keyOf } from '../../parties.ts'
+import { sha256 } from '../../../../core/crypto/index.ts'
+import { validatorsRoot } from '../../../../core/ledger/index.ts'
+import { keyOf } from '../../basics/parties.ts'
 import { aSignedHeader, type LightChain, validatorNames } from '../chain.ts'
 import { type LightPeer, sending } from '../peers.ts'
 

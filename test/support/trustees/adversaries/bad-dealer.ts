@@ -2,12 +2,12 @@
  * Deals a wrong share to one member. The share is correctly encrypted, but not on the polynomial that the
  * dealer revealed.
  */
-import { assert, unwrap } from '../../../../base/index.ts'
-import { modOrder } from '../../../../crypto/index.ts'
-import { createShare, decodeTrusteeCertificate, polynomialAt } from '../../../../election/index.ts'
+import { assert, unwrap } from '../../../../core/base/index.ts'
+import { modOrder } from '../../../../core/crypto/index.ts'
+import { createShare, decodeTrusteeCertificate, polynomialAt } from '../../../../core/election/index.ts'
 import { ceremonyPolynomial } from '../../../../node/keys/trustee-secrets.ts'
 import { dealingPlace } from '../../../../node/trustee/secrets.ts'
-import { seededRandom } from '../../parties.ts'
+import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
 import { type Adversary, resigned, standingOf, stolenKeys, tampering } from '../tampering.ts'
 

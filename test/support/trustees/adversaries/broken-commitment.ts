@@ -1,8 +1,8 @@
 /** Reveals other coefficients than those it committed to, with matching shares and signatures. */
 
-import { unwrap } from '../../../../base/index.ts'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
-import { deriveScalar } from '../../../../crypto/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { deriveScalar } from '../../../../core/crypto/index.ts'
 import {
   type CeremonyKeys,
   createPublicPolynomial,
@@ -10,15 +10,15 @@ import {
   decodeTrusteeCertificate,
   encodePublicPolynomial,
   polynomialAt,
-} from '../../../../election/index.ts'
+} from '../../../../core/election/index.ts'
 import {
   contextOf,
   memberNumber,
   type Transaction,
   type TransactionOf,
   trusteePlace,
-} from '../../../../ledger/index.ts'
-import { seededRandom } from '../../parties.ts'
+} from '../../../../core/ledger/index.ts'
+import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
 import { type Adversary, type Corrupted, resigned, standingOf, stolenKeys, tampering } from '../tampering.ts'
 

@@ -1,8 +1,8 @@
 /** Complains about a good share, with a valid proof of the share that it really received. */
-import { assert, unwrap } from '../../../../base/index.ts'
-import { createComplaint, decodeShare, encodeComplaint } from '../../../../election/index.ts'
-import { memberNumber, proveShare, trusteePlace } from '../../../../ledger/index.ts'
-import { seededRandom } from '../../parties.ts'
+import { assert, unwrap } from '../../../../core/base/index.ts'
+import { createComplaint, decodeShare, encodeComplaint } from '../../../../core/election/index.ts'
+import { memberNumber, proveShare, trusteePlace } from '../../../../core/ledger/index.ts'
+import { seededRandom } from '../../basics/parties.ts'
 import { type Adversary, resigned, standingOf, stolenKeys, tampering } from '../tampering.ts'
 
 /** `accused` is the number of the accused member, counted from 0. */

@@ -1,5 +1,5 @@
 /** Deals a share to one member that this member cannot decrypt. */
-import { assert } from '../../../../base/index.ts'
+import { assert } from '../../../../core/base/index.ts'
 import { type Adversary, resigned, tampering } from '../tampering.ts'
 
 /** `victim` is the number of the cheated member, counted from 0. */

@@ -2,14 +2,14 @@
  * Certifies another member's encryption key as its own. It learns the key before the other member's certificate is finalised, and gets its own copy
  * into a block first.
  */
-import { assert, unwrap } from '../../../../base/index.ts'
-import { certificateText } from '../../../../election/ceremony/messages.ts'
+import { assert, unwrap } from '../../../../core/base/index.ts'
+import { certificateText } from '../../../../core/election/ceremony/messages.ts'
 import {
   decodeTrusteeCertificate,
   encodeTrusteeCertificate,
   type TrusteeCertificate,
-} from '../../../../election/index.ts'
-import { signMessage } from '../../../../election/schnorr.ts'
+} from '../../../../core/election/index.ts'
+import { signMessage } from '../../../../core/election/schnorr.ts'
 import {
   contextOf,
   decodeTransaction,
@@ -17,8 +17,8 @@ import {
   type Transaction,
   type TransactionOf,
   trusteePlace,
-} from '../../../../ledger/index.ts'
-import { seededRandom } from '../../parties.ts'
+} from '../../../../core/ledger/index.ts'
+import { seededRandom } from '../../basics/parties.ts'
 import {
   type Adversary,
   type Corrupted,

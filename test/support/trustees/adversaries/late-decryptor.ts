@@ -1,7 +1,7 @@
 /** Withholds its partial decryption until the election no longer needs one, and submits it then. */
 
-import { unwrap } from '../../../../base/index.ts'
-import { decodeTransaction } from '../../../../ledger/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { decodeTransaction } from '../../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../../network/index.ts'
 import { type Adversary, WITHHELD } from '../tampering.ts'
 

@@ -1,7 +1,7 @@
 /** A mandatory trustee that claims another one's key: it publishes what the other one publishes, under its own name. */
 
-import { unwrap } from '../../../../base/index.ts'
-import { decodeTransaction } from '../../../../ledger/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { decodeTransaction } from '../../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../../network/index.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { type Adversary, hidingMandatory, resigned, standingOf, tampering } from '../tampering.ts'

@@ -3,14 +3,14 @@
  * prefers (T17).
  */
 
-import { assert, unwrap } from '../../../../base/index.ts'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
+import { assert, unwrap } from '../../../../core/base/index.ts'
 import {
   awaitedPlaces,
   decodeTransaction,
   encodeTransaction,
   trusteePlace,
-} from '../../../../ledger/index.ts'
+} from '../../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../../network/index.ts'
 import { type Adversary, WITHHELD } from '../tampering.ts'
 import { otherDealing } from './broken-commitment.ts'

@@ -1,17 +1,21 @@
 /** Decrypts with another key than the one it published, and proves that it did so correctly (T19). */
 
-import { assert, unwrap } from '../../../../base/index.ts'
-import { deriveScalar } from '../../../../crypto/index.ts'
-import { createPartialDecryption, decodeTally, encodePartialDecryption } from '../../../../election/index.ts'
+import { assert, unwrap } from '../../../../core/base/index.ts'
+import { deriveScalar } from '../../../../core/crypto/index.ts'
+import {
+  createPartialDecryption,
+  decodeTally,
+  encodePartialDecryption,
+} from '../../../../core/election/index.ts'
 import {
   decodeTransaction,
   electionOf,
   encodeTransaction,
   type Transaction,
   type TransactionOf,
-} from '../../../../ledger/index.ts'
+} from '../../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../../network/index.ts'
-import { seededRandom } from '../../parties.ts'
+import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
 import { type Adversary, type Corrupted, resigned, standingOf } from '../tampering.ts'
 

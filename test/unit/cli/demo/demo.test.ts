@@ -1,20 +1,20 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
-import type { Context } from '../../../../cli/context.ts'
-import { planTimes, slownessOf } from '../../../../cli/demo/plan.ts'
-import { ceremonyWatcher } from '../../../../cli/demo/prepare.ts'
-import { DEFAULT_DEMO_ELECTION, readDemoElection } from '../../../../cli/demo/questions.ts'
-import { insist, type Stage } from '../../../../cli/demo/stage.ts'
-import { castBallots } from '../../../../cli/demo/story.ts'
-import { countInTheClear, createVoters, isSameResult } from '../../../../cli/demo/voters.ts'
-import { electionCeremony, faultText } from '../../../../ledger/index.ts'
-import { FIRST_ATTEMPT_FRACTION } from '../../../../ledger/limits.ts'
-import { OfficeError } from '../../../../office/error.ts'
-import type { IssuedCredential } from '../../../../office/voters/credentials.ts'
-import { aCeremonyRun } from '../../../support/ceremony-builders.ts'
-import { passDeadline } from '../../../support/ceremony-stage.ts'
-import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../../support/certified-peers.ts'
-import { createClient } from '../../../support/client.ts'
+import type { Context } from '../../../../apps/cli/context.ts'
+import { planTimes, slownessOf } from '../../../../apps/cli/demo/plan.ts'
+import { ceremonyWatcher } from '../../../../apps/cli/demo/prepare.ts'
+import { DEFAULT_DEMO_ELECTION, readDemoElection } from '../../../../apps/cli/demo/questions.ts'
+import { insist, type Stage } from '../../../../apps/cli/demo/stage.ts'
+import { castBallots } from '../../../../apps/cli/demo/story.ts'
+import { countInTheClear, createVoters, isSameResult } from '../../../../apps/cli/demo/voters.ts'
+import { OfficeError } from '../../../../apps/office/error.ts'
+import type { IssuedCredential } from '../../../../apps/office/voters/credentials.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { electionCeremony, faultText } from '../../../../core/ledger/index.ts'
+import { FIRST_ATTEMPT_FRACTION } from '../../../../core/ledger/limits.ts'
+import { aHub, aPeer, aSleepClock, type Lies, viewOf } from '../../../support/client/certified-peers.ts'
+import { createClient } from '../../../support/client/client.ts'
+import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
+import { passDeadline } from '../../../support/ledger/ceremony-stage.ts'
 import {
   aChain,
   aDraft,
@@ -26,9 +26,9 @@ import {
   recordOf,
   seededRandom,
   thresholdTrustees,
-} from '../../../support/ledger-builders.ts'
-import { ALL_TYPES } from '../../../support/mixing-builders.ts'
-import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../../support/voters-election.ts'
+} from '../../../support/ledger/ledger-builders.ts'
+import { ALL_TYPES } from '../../../support/ledger/mixing-builders.ts'
+import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../../support/ledger/voters-election.ts'
 
 const QUESTIONS = [
   { question: 'Who?', answers: ['Ada', 'Bo', 'Cy'], blank: true, min: 1, max: 2 },

@@ -1,18 +1,18 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../../base/index.ts'
 import {
   type Intent,
   joiningOf,
   leavingOf,
   parameterOf,
   scheduled,
-} from '../../../../cli/governance/intent.ts'
-import { APPROVAL_NOTICES } from '../../../../cli/limits.ts'
-import type { Genesis } from '../../../../ledger/index.ts'
-import { MAX_AHEAD_BLOCKS, MAX_NOTICE_BLOCKS } from '../../../../ledger/limits.ts'
+} from '../../../../apps/cli/governance/intent.ts'
+import { APPROVAL_NOTICES } from '../../../../apps/cli/limits.ts'
+import { toHex, unwrap } from '../../../../core/base/index.ts'
+import type { Genesis } from '../../../../core/ledger/index.ts'
+import { MAX_AHEAD_BLOCKS, MAX_NOTICE_BLOCKS } from '../../../../core/ledger/limits.ts'
 import { peerNameOf } from '../../../../network/index.ts'
-import { anInstitution, anOffice } from '../../../support/founders.ts'
-import { aGenesis, aTrustee, privateKeyOf } from '../../../support/ledger-builders.ts'
+import { aGenesis, aTrustee, privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
+import { anInstitution, anOffice } from '../../../support/node/founders.ts'
 
 /** Two institutions, of which the first is registrar, too, and a trustee alone. */
 const GENESIS: Genesis = (() => {

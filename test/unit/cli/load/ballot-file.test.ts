@@ -1,15 +1,16 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { concat, concatAll, toHex, unwrap } from '../../../../base/index.ts'
-import { BALLOTS_PER_ORDER, MAX_PREPARED_BALLOTS } from '../../../../cli/limits.ts'
+import { BALLOTS_PER_ORDER, MAX_PREPARED_BALLOTS } from '../../../../apps/cli/limits.ts'
 import {
   arrayOf,
   decodeBallotFile,
   encodeBallotFile,
   type Purpose,
-} from '../../../../cli/load/ballot-file.ts'
-import { makeBallots } from '../../../../cli/load/ballot-makers.ts'
+} from '../../../../apps/cli/load/ballot-file.ts'
+import { makeBallots } from '../../../../apps/cli/load/ballot-makers.ts'
+import { writeNewFileOf } from '../../../../apps/office/files.ts'
+import { concat, concatAll, toHex, unwrap } from '../../../../core/base/index.ts'
 import {
   accelerateBallot,
   acceleratorBytes,
@@ -17,10 +18,10 @@ import {
   createCredential,
   tracker,
   verifyBallot,
-} from '../../../../election/index.ts'
-import { decodeTransaction, encodeTransaction, transactionId } from '../../../../ledger/index.ts'
+} from '../../../../core/election/index.ts'
+import { decodeTransaction, encodeTransaction, transactionId } from '../../../../core/ledger/index.ts'
 import { encodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
-import { writeNewFileOf } from '../../../../office/files.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import {
   aBallot,
   aChain,
@@ -30,9 +31,8 @@ import {
   cast,
   recordOf,
   seededRandom,
-} from '../../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
-import { threadProgram } from '../../../support/thread-program.ts'
+} from '../../../support/ledger/ledger-builders.ts'
+import { threadProgram } from '../../../support/node/thread-program.ts'
 
 const chain = aChain()
 const uuid = anOpenElection(chain)
@@ -115,7 +115,7 @@ describe('a file of prepared ballots', () => {
 describe('threads that make ballots', () => {
   let program: URL
   before(async () => {
-    program = await threadProgram('cli/load/ballot-worker.ts')
+    program = await threadProgram('apps/cli/load/ballot-worker.ts')
   })
 
   it('make a valid one for each credential, each thread several orders, all of them different', async () => {

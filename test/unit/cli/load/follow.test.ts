@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { LOAD_LOOK_MS, LOAD_QUIET_MS } from '../../../../cli/limits.ts'
-import { follow } from '../../../../cli/load/follow.ts'
-import { aHub, aPeer, type View, viewOf } from '../../../support/certified-peers.ts'
-import { createClient } from '../../../support/client.ts'
-import { aChain, extend } from '../../../support/ledger-builders.ts'
-import { createManualClock } from '../../../support/manual-clock.ts'
+import { LOAD_LOOK_MS, LOAD_QUIET_MS } from '../../../../apps/cli/limits.ts'
+import { follow } from '../../../../apps/cli/load/follow.ts'
+import { createManualClock } from '../../../support/basics/manual-clock.ts'
+import { aHub, aPeer, type View, viewOf } from '../../../support/client/certified-peers.ts'
+import { createClient } from '../../../support/client/client.ts'
+import { aChain, extend } from '../../../support/ledger/ledger-builders.ts'
 
 describe('a load that reads from one peer', () => {
   it('goes on with another one when that peer has no new blocks, and with the first when the other stops', async () => {

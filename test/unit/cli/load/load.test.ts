@@ -1,14 +1,14 @@
 /** Loads against made-up peers and a made-up chain on a virtual clock. */
 
 import { strict as assert } from 'node:assert'
-import { LOAD_BATCH_BALLOTS, LOAD_GATHER_MS, LOAD_REQUESTS_PER_PEER } from '../../../../cli/limits.ts'
-import { evenly } from '../../../../cli/load/book.ts'
-import type { Taker } from '../../../../cli/load/offer.ts'
-import { type Load, type LoadOutcome, runLoad } from '../../../../cli/load/run.ts'
+import { LOAD_BATCH_BALLOTS, LOAD_GATHER_MS, LOAD_REQUESTS_PER_PEER } from '../../../../apps/cli/limits.ts'
+import { evenly } from '../../../../apps/cli/load/book.ts'
+import type { Taker } from '../../../../apps/cli/load/offer.ts'
+import { type Load, type LoadOutcome, runLoad } from '../../../../apps/cli/load/run.ts'
 import type { Client, FinalisedBlock } from '../../../../client/index.ts'
 import type { OfferedTransaction, SubmitOutcome } from '../../../../network/index.ts'
 import { sleep } from '../../../../node/index.ts'
-import { createManualClock, type ManualClock } from '../../../support/manual-clock.ts'
+import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 
 const BLOCK_INTERVAL_MS = 100
 const TAKEN: SubmitOutcome = { code: 'accepted', detail: '' }

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { chownSync } from 'node:fs'
 import { join } from 'node:path'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { runCommand } from '../command-line.ts'
 
 const NOBODY = 65_534

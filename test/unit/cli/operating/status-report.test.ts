@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { utf8 } from '../../../../base/index.ts'
-import { askReport, readReport } from '../../../../cli/operating/report.ts'
-import { protocolText, reportText } from '../../../../cli/operating/report-text.ts'
-import { aNodeNetwork, aRunningNetwork, nameOf } from '../../../support/node-network.ts'
+import { askReport, readReport } from '../../../../apps/cli/operating/report.ts'
+import { protocolText, reportText } from '../../../../apps/cli/operating/report-text.ts'
+import { utf8 } from '../../../../core/base/index.ts'
+import { aNodeNetwork, aRunningNetwork, nameOf } from '../../../support/node/node-network.ts'
 
 describe('the report of a node', () => {
   it('is read as a node makes it, and refused in words where its time is none', async () => {

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
-import { utf8 } from '../../../../base/index.ts'
-import { type Report, readReport } from '../../../../cli/operating/report.ts'
-import { createScreen } from '../../../../cli/operating/screen.ts'
-import { frameOf } from '../../../../cli/operating/top.ts'
-import { aRunningNetwork } from '../../../support/node-network.ts'
+import { type Report, readReport } from '../../../../apps/cli/operating/report.ts'
+import { createScreen } from '../../../../apps/cli/operating/screen.ts'
+import { frameOf } from '../../../../apps/cli/operating/top.ts'
+import { utf8 } from '../../../../core/base/index.ts'
+import { aRunningNetwork } from '../../../support/node/node-network.ts'
 
 /** The report of a node that waits for two others. */
 async function aReport(): Promise<Report> {

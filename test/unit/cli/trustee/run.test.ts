@@ -1,12 +1,13 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { genesisFile } from '../../../../ledger/index.ts'
+import { startTrustee } from '../../../../apps/office/trustee/alone.ts'
+import { genesisFile } from '../../../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../../../network/index.ts'
 import { createHome, openHome, SILENT, systemRandom, type TrusteeCard } from '../../../../node/index.ts'
-import { startTrustee } from '../../../../office/trustee/alone.ts'
 import { openLevelDatabase } from '../../../../storage/index.ts'
-import { aCopy, startPeer, type TestPeer, viewOf } from '../../../support/certified-peers.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { aCopy, startPeer, type TestPeer, viewOf } from '../../../support/client/certified-peers.ts'
 import {
   aChain,
   aDraft,
@@ -16,8 +17,7 @@ import {
   aTrustee,
   extend,
   type TestChain,
-} from '../../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+} from '../../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../command-line.ts'
 
 /** A trustee's home in a network none of whose validators runs. */

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
 import type { ClientErrorCode } from '../../../../client/error.ts'
 import { sentHeader } from '../../../../client/light/block.ts'
 import { type Followed, LightClient } from '../../../../client/light/client.ts'
 import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/store.ts'
 import { LIGHT_ANSWER_BYTES_MAX, LIGHT_REQUESTS_MAX } from '../../../../client/limits.ts'
+import { unwrap } from '../../../../core/base/index.ts'
 import { babbler } from '../../../support/light/adversaries/babbler.ts'
 import { denier } from '../../../support/light/adversaries/denier.ts'
 import { endless } from '../../../support/light/adversaries/endless.ts'
@@ -27,7 +27,7 @@ import {
   type LightPeer,
   sending,
 } from '../../../support/light/peers.ts'
-import { memoryDatabase } from '../../../support/memory-database.ts'
+import { memoryDatabase } from '../../../support/storage/memory-database.ts'
 
 /** 200 blocks, four validators, all of whom are replaced at heights 51 and 121. */
 const chain = aLightChain({

@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../../base/index.ts'
 import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
 import { memoryLightStore } from '../../../../client/light/store.ts'
 import { FORK_CHARACTERS_MAX } from '../../../../client/limits.ts'
+import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { keyOf } from '../../../support/basics/parties.ts'
 import { forkOf } from '../../../support/light/adversaries/two-faced.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
-import { keyOf } from '../../../support/parties.ts'
 
 const NAMES = validatorNames(4)
 const chain = aLightChain({ length: 9, sets: [{ from: 1, names: NAMES }] })

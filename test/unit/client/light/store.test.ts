@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
 import {
   type Fork,
   type LightStore,
@@ -7,10 +6,11 @@ import {
   openLightStore,
 } from '../../../../client/light/store.ts'
 import { STORED_ENDS_MAX, STORED_HEADS_MAX } from '../../../../client/limits.ts'
+import { unwrap } from '../../../../core/base/index.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
-import { memoryDatabase } from '../../../support/memory-database.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { memoryDatabase } from '../../../support/storage/memory-database.ts'
 
 const chain = aLightChain({
   length: 30,

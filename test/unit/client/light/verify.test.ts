@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
 import { genesisTrusted, lightBlockOf, sentLightBlock, trustedFrom } from '../../../../client/light/block.ts'
 import { type LightRefusal, type Timing, verifyStep } from '../../../../client/light/verify.ts'
 import { MAX_DRIFT_MS } from '../../../../client/limits.ts'
-import { validatorsRoot } from '../../../../ledger/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { validatorsRoot } from '../../../../core/ledger/index.ts'
+import { keyOf } from '../../../support/basics/parties.ts'
 import { aLightChain, aSignedHeader, type LightChain, validatorNames } from '../../../support/light/chain.ts'
-import { keyOf } from '../../../support/parties.ts'
 
 const FOUR = validatorNames(4)
 

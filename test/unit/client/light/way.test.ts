@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
 import { type LightBlock, sentHeader } from '../../../../client/light/block.ts'
 import { memoryLightStore } from '../../../../client/light/store.ts'
 import { verifyWay, type Way, wayTo, withQuorum } from '../../../../client/light/way.ts'
 import { decodeCertificate, quorum } from '../../../../consensus/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 
 const NAMES = validatorNames(9)

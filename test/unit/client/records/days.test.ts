@@ -1,10 +1,10 @@
 /** The ballots of an election by days: enough of them in a row, whoever asks and however quiet it was. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
 import type { BallotDays } from '../../../../client/index.ts'
 import { DAY_BALLOTS_MIN } from '../../../../client/limits.ts'
-import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/certified-peers.ts'
-import { createClient } from '../../../support/client.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
+import { createClient } from '../../../support/client/client.ts'
 import {
   aBallot,
   aChain,
@@ -14,7 +14,7 @@ import {
   extend,
   recordOf,
   seededRandom,
-} from '../../../support/ledger-builders.ts'
+} from '../../../support/ledger/ledger-builders.ts'
 
 const HOUR = 3_600_000
 const DAY = 24 * HOUR

@@ -1,9 +1,9 @@
 /** What reports and pages say of a result, and of an archive beside the certified record. */
 import { strict as assert } from 'node:assert'
 import { addFigures, allVotes, differenceOf, recordFigures, wholeOf } from '../../../../client/index.ts'
-import { auditArchive } from '../../../../election/index.ts'
-import type { ElectionRecord, Paper } from '../../../../ledger/index.ts'
-import { archiveOf, aTalliedStage, stageRecord } from '../../../support/ceremony-stage.ts'
+import { auditArchive } from '../../../../core/election/index.ts'
+import type { ElectionRecord, Paper } from '../../../../core/ledger/index.ts'
+import { archiveOf, aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
 
 /** The record of a tallied election, with so many paper ballots for each choice on which all registrars agree. */
 function withPaper(record: ElectionRecord, votes: bigint): ElectionRecord {

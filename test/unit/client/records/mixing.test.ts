@@ -1,6 +1,8 @@
 /** What the records, the figures and the reports say of an election whose ballots were shuffled on the ledger. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../../base/index.ts'
+import { foundersOf } from '../../../../apps/office/names.ts'
+import { electionText } from '../../../../apps/office/records/election-text.ts'
+import { votesText } from '../../../../apps/office/records/votes-text.ts'
 import { countNumbers, resultHeading, resultRows } from '../../../../client/counting/index.ts'
 import {
   addFigures,
@@ -13,13 +15,11 @@ import {
   trusteeViews,
   waitingText,
 } from '../../../../client/index.ts'
-import { type ArchiveEntry, auditArchive, isNumbers, writeArchive } from '../../../../election/index.ts'
-import { boardEntries, electionCeremony } from '../../../../ledger/index.ts'
-import { foundersOf } from '../../../../office/names.ts'
-import { electionText } from '../../../../office/records/election-text.ts'
-import { votesText } from '../../../../office/records/votes-text.ts'
-import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/certified-peers.ts'
-import { createClient } from '../../../support/client.ts'
+import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { type ArchiveEntry, auditArchive, isNumbers, writeArchive } from '../../../../core/election/index.ts'
+import { boardEntries, electionCeremony } from '../../../../core/ledger/index.ts'
+import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
+import { createClient } from '../../../support/client/client.ts'
 import {
   aChain,
   aGenesis,
@@ -31,14 +31,14 @@ import {
   seededRandom,
   type TestChain,
   thresholdTrustees,
-} from '../../../support/ledger-builders.ts'
+} from '../../../support/ledger/ledger-builders.ts'
 import {
   ALL_TYPES,
   aLongDecryption,
   anAnyBallot,
   aShuffle,
   WITH_ALL_QUESTIONS,
-} from '../../../support/mixing-builders.ts'
+} from '../../../support/ledger/mixing-builders.ts'
 
 const VOTERS = 5
 

@@ -1,4 +1,6 @@
 import { strict as assert } from 'node:assert'
+import { foundersOf } from '../../../../apps/office/names.ts'
+import { electionJson, electionText, whyNoResult } from '../../../../apps/office/records/election-text.ts'
 import {
   type CertifiedElection,
   ceremonyText,
@@ -10,14 +12,12 @@ import {
   trusteeViews,
   waitingText,
 } from '../../../../client/index.ts'
-import { createUuid } from '../../../../election/index.ts'
-import { type ElectionDraft, electionCeremony } from '../../../../ledger/index.ts'
+import { createUuid } from '../../../../core/election/index.ts'
+import { type ElectionDraft, electionCeremony } from '../../../../core/ledger/index.ts'
 import { waitingElectionsOf } from '../../../../node/diagnostics.ts'
 import { MAX_WAITING_ELECTIONS } from '../../../../node/limits.ts'
-import { foundersOf } from '../../../../office/names.ts'
-import { electionJson, electionText, whyNoResult } from '../../../../office/records/election-text.ts'
-import { anAttempt, certificateBy } from '../../../support/ceremony-builders.ts'
-import { aCopyOf, passDeadline, playStep, playTo } from '../../../support/ceremony-stage.ts'
+import { anAttempt, certificateBy } from '../../../support/ledger/ceremony-builders.ts'
+import { aCopyOf, passDeadline, playStep, playTo } from '../../../support/ledger/ceremony-stage.ts'
 import {
   aChain,
   aDecryption,
@@ -31,7 +31,7 @@ import {
   seededRandom,
   type TestChain,
   thresholdTrustees,
-} from '../../../support/ledger-builders.ts'
+} from '../../../support/ledger/ledger-builders.ts'
 
 /** Two of three trustees, and one that is mandatory. */
 const TRUSTEES = thresholdTrustees(3, 2, ['validator 1'])

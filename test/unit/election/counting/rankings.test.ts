@@ -7,7 +7,7 @@ import {
   countScore,
   decimalText,
   METHODS,
-} from '../../../../election/counting/index.ts'
+} from '../../../../core/election/counting/index.ts'
 import { randomRankings } from '../../../support/counting/random-ballots.ts'
 
 /** The example of Schulze's paper (section 3.1): 45 voters, five answers, and no answer that beats all others. */

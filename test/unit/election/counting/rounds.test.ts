@@ -5,7 +5,7 @@ import {
   countStv,
   decimalText,
   type RoundsOutcome,
-} from '../../../../election/counting/index.ts'
+} from '../../../../core/election/counting/index.ts'
 
 /** Ballots from lines such as `28 ABC`: 28 ballots that rank A, B, C of the answers A to E. */
 function ballots(answers: number, ...lines: readonly string[]): readonly Ballot[] {

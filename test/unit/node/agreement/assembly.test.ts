@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { fromHex, toHex, unwrap } from '../../../../base/index.ts'
-import { acceleratorBytes } from '../../../../election/index.ts'
-import { type Decoded, identified, type ReferringBlock } from '../../../../ledger/index.ts'
+import { fromHex, toHex, unwrap } from '../../../../core/base/index.ts'
+import { acceleratorBytes } from '../../../../core/election/index.ts'
+import { type Decoded, identified, type ReferringBlock } from '../../../../core/ledger/index.ts'
 import { decodeIds, NetworkError } from '../../../../network/index.ts'
 import { Assembly } from '../../../../node/agreement/assembly.ts'
 import { SILENT } from '../../../../node/index.ts'
@@ -12,10 +12,10 @@ import {
   MAX_ASSEMBLIES_PER_PEER,
 } from '../../../../node/limits.ts'
 import { offeredAnswer } from '../../../../node/peers/offered-answer.ts'
-import { aDraft, aPreparation, aRoll } from '../../../support/ledger-builders.ts'
-import { createManualClock, type ManualClock } from '../../../support/manual-clock.ts'
-import { createMemoryHub } from '../../../support/memory-hub.ts'
-import { aBlockOfBallots } from '../../../support/referring-blocks.ts'
+import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
+import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
+import { aBlockOfBallots } from '../../../support/ledger/referring-blocks.ts'
+import { createMemoryHub } from '../../../support/network/memory-hub.ts'
 
 type Answer = (ids: readonly string[]) => AsyncGenerator<Uint8Array>
 

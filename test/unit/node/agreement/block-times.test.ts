@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { electionCeremony } from '../../../../ledger/index.ts'
+import { electionCeremony } from '../../../../core/ledger/index.ts'
 import { BlockTimes, isDueWithin, maxDelayMs } from '../../../../node/agreement/block-times.ts'
 import { MAX_BLOCK_DELAY_MS, MAX_CLOCK_LEAD_MS } from '../../../../node/limits.ts'
+import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import {
   aChain,
   aDraft,
@@ -13,8 +14,7 @@ import {
   GENESIS_TIME,
   type TestChain,
   thresholdTrustees,
-} from '../../../support/ledger-builders.ts'
-import { createManualClock, type ManualClock } from '../../../support/manual-clock.ts'
+} from '../../../support/ledger/ledger-builders.ts'
 
 const OPENS_AT = GENESIS_TIME + 10_000
 const CLOSES_AT = GENESIS_TIME + 20_000

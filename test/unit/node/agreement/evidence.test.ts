@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert'
 import { type Evidence, type Statement, statementBytes } from '../../../../consensus/index.ts'
-import { sign } from '../../../../crypto/index.ts'
-import { encodeTransaction } from '../../../../ledger/index.ts'
+import { sign } from '../../../../core/crypto/index.ts'
+import { encodeTransaction } from '../../../../core/ledger/index.ts'
 import { EvidenceSubmitter } from '../../../../node/agreement/evidence.ts'
 import { type Logger, SILENT } from '../../../../node/index.ts'
-import { aCollectedLog } from '../../../support/collected-log.ts'
-import { CONTRADICTIONS, evidenceAgainst } from '../../../support/evidence-builders.ts'
-import { fixedValidatorSets } from '../../../support/fixed-validator-sets.ts'
-import { aDraft, aPreparation, aRoll, privateKeyOf } from '../../../support/ledger-builders.ts'
-import { aNodeChain, type NodeChain } from '../../../support/node-chain.ts'
+import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
+import { CONTRADICTIONS, evidenceAgainst } from '../../../support/ledger/evidence-builders.ts'
+import { aDraft, aPreparation, aRoll, privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
+import { aCollectedLog } from '../../../support/node/collected-log.ts'
+import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 
 const [PROPOSALS, PREPARES] = CONTRADICTIONS as readonly [
   readonly [Statement, Statement],

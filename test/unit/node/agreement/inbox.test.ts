@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import type { AuthenticMessage } from '../../../../consensus/index.ts'
-import type { WholeBlock } from '../../../../ledger/index.ts'
+import type { WholeBlock } from '../../../../core/ledger/index.ts'
 import { Inbox } from '../../../../node/agreement/inbox.ts'
 import {
   MAX_HEIGHTS_AHEAD,

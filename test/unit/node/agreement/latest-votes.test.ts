@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { encodeCertificate, type Signed, type Statement } from '../../../../consensus/index.ts'
 import { LatestVotes } from '../../../../node/agreement/latest-votes.ts'
-import { fixedValidatorSets } from '../../../support/fixed-validator-sets.ts'
-import { aGenesis, keyOf } from '../../../support/ledger-builders.ts'
-import { createManualClock } from '../../../support/manual-clock.ts'
+import { createManualClock } from '../../../support/basics/manual-clock.ts'
+import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
+import { aGenesis, keyOf } from '../../../support/ledger/ledger-builders.ts'
 
 const BLOCK = 'ab'.repeat(32)
 const CLOCK = createManualClock(0)

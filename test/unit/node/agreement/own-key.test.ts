@@ -6,14 +6,14 @@ import {
   type Statement,
   statementBytes,
 } from '../../../../consensus/index.ts'
-import { publicKeyOf, sha256, sign } from '../../../../crypto/index.ts'
+import { publicKeyOf, sha256, sign } from '../../../../core/crypto/index.ts'
 import type { Transport } from '../../../../network/index.ts'
 import { OwnKeyWatch } from '../../../../node/agreement/own-key.ts'
 import { type NodeError, SILENT } from '../../../../node/index.ts'
 import { type LastSigned, memoryLastSigned } from '../../../../storage/index.ts'
-import { fixedValidatorSets } from '../../../support/fixed-validator-sets.ts'
-import { aGenesis } from '../../../support/ledger-builders.ts'
-import { createMemoryHub } from '../../../support/memory-hub.ts'
+import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
+import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
+import { createMemoryHub } from '../../../support/network/memory-hub.ts'
 
 const NETWORK = sha256('a network')
 const KEYS = ['ann', 'bob', 'cho'].map((name) => sha256(name))

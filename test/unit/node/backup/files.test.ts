@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { requireRoom, settleFiles } from '../../../../node/backup/manifest.ts'
 import { createDirectory } from '../../../../node/file-system.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 describe('a directory that is made whole or not at all', () => {
   it('has its name once it is filled, and leaves nothing where that fails', () =>

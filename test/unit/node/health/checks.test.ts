@@ -11,7 +11,7 @@ import {
   MAX_SUBMITTED_JOBS,
   MIN_DISK_BYTES,
 } from '../../../../node/limits.ts'
-import { type Ailments, someVitals } from '../../../support/vitals.ts'
+import { type Ailments, someVitals } from '../../../support/node/vitals.ts'
 
 const stateOf = (name: CheckName, vitals: Ailments): Check['state'] | undefined =>
   checksOf(someVitals(vitals)).find((check) => check.name === name)?.state

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { watchMachine } from '../../../../node/health/machine.ts'
-import { createManualClock } from '../../../support/manual-clock.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { createManualClock } from '../../../support/basics/manual-clock.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 describe('what a node knows of its machine', () => {
   it('is the room on the disk of its home, and that its event loop turns', () =>

@@ -3,7 +3,7 @@ import type { HeightReport } from '../../../../consensus/index.ts'
 import { lateIn } from '../../../../node/health/heights.ts'
 import { type Scene, type Situation, situationsOf } from '../../../../node/health/situations.ts'
 import { SLOW_HEIGHT_MEMORY_MS } from '../../../../node/limits.ts'
-import { type Ailments, someVitals } from '../../../support/vitals.ts'
+import { type Ailments, someVitals } from '../../../support/node/vitals.ts'
 
 const TIMING = {
   heartbeatMs: 1000,

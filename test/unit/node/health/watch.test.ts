@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { checksOf, watchReadiness } from '../../../../node/health/checks.ts'
 import { HEALTH_INTERVAL_MS } from '../../../../node/limits.ts'
-import { aCollectedLog } from '../../../support/collected-log.ts'
-import { createManualClock } from '../../../support/manual-clock.ts'
-import { type Ailments, someVitals } from '../../../support/vitals.ts'
+import { createManualClock } from '../../../support/basics/manual-clock.ts'
+import { aCollectedLog } from '../../../support/node/collected-log.ts'
+import { type Ailments, someVitals } from '../../../support/node/vitals.ts'
 
 describe('the watch over readiness', () => {
   it('writes a line when it begins and when it changes, and none in between', async () => {

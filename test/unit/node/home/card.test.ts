@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap, utf8 } from '../../../../base/index.ts'
-import { sha256 } from '../../../../crypto/index.ts'
+import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
+import { sha256 } from '../../../../core/crypto/index.ts'
 import { decodeCard, encodeCard, verifyCard } from '../../../../node/home/card.ts'
 import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES } from '../../../../node/limits.ts'
-import { anInstitution, anOffice } from '../../../support/founders.ts'
-import { keyOf } from '../../../support/parties.ts'
+import { keyOf } from '../../../support/basics/parties.ts'
+import { anInstitution, anOffice } from '../../../support/node/founders.ts'
 
 const CITY = anInstitution('City')
 const codeOf = (value: unknown): string | undefined => {

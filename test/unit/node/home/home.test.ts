@@ -1,15 +1,15 @@
 import { strict as assert } from 'node:assert'
 import { chmod, mkdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../../base/index.ts'
-import { genesisFile, networkIdOf } from '../../../../ledger/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { genesisFile, networkIdOf } from '../../../../core/ledger/index.ts'
 import { peerNameOf } from '../../../../network/index.ts'
 import { createHome, createKeys, type NodeSettings, openHome, readHome } from '../../../../node/index.ts'
 import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
 import { MIN_SCRYPT_N } from '../../../../node/limits.ts'
-import { failsWith } from '../../../support/failures.ts'
-import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { failsWith } from '../../../support/basics/failures.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
 const SETTINGS: NodeSettings = {
   name: 'City of Athens',

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { createReload } from '../../../../node/home/reload.ts'
 import { settingsFile } from '../../../../node/home/settings.ts'
 import { createLogger, type NodeSettings } from '../../../../node/index.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const PEER = '/ip4/192.0.2.1/tcp/7000/p2p/12D3KooWQYhTNQdmr3ArTeUHRYzFg94BKyTkoWBDWez9kSCVe2Xo'
 const SETTINGS: NodeSettings = { name: 'City', listen: [], peers: [], logLevel: 'info' }

@@ -13,8 +13,8 @@ import {
   MAX_SETTINGS_CHARACTERS,
   MAX_VERIFIER_THREADS,
 } from '../../../../node/limits.ts'
-import { parseHttpListen } from '../../../../web/index.ts'
-import { failsWith } from '../../../support/failures.ts'
+import { parseHttpListen } from '../../../../node/web/index.ts'
+import { failsWith } from '../../../support/basics/failures.ts'
 
 const SETTINGS: NodeSettings = {
   name: 'City of Athens: "the node"',

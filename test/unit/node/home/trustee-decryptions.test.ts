@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { utf8 } from '../../../../base/index.ts'
+import { utf8 } from '../../../../core/base/index.ts'
 import {
   DECRYPTED_PATH,
   type Decryption,

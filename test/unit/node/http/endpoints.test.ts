@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { endpointsOf } from '../../../../node/http/endpoints.ts'
-import { aRunningNetwork, type NodeNetwork } from '../../../support/node-network.ts'
+import { aRunningNetwork, type NodeNetwork } from '../../../support/node/node-network.ts'
 
 /** What the first node answers at a path. */
 async function ask(

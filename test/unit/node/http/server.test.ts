@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { type Endpoint, type HttpServer, jsonAnswer, startHttpServer } from '../../../../node/http/server.ts'
 import { readHttpToken } from '../../../../node/keys/keys.ts'
 import { MAX_HTTP_TOKEN_LENGTH, MIN_PASSPHRASE_LENGTH } from '../../../../node/limits.ts'
-import { failsWith } from '../../../support/failures.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { failsWith } from '../../../support/basics/failures.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const LOOPBACK = { host: '127.0.0.1', port: 0, isLoopback: true }
 const ENDPOINTS: readonly Endpoint[] = [

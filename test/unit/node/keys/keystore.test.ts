@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { fromUtf8, toHex, unwrap, utf8 } from '../../../../base/index.ts'
+import { fromUtf8, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import {
   decodeKeystore,
   decryptKey,
@@ -16,7 +16,7 @@ import {
   MIN_PASSPHRASE_LENGTH,
   MIN_SCRYPT_N,
 } from '../../../../node/limits.ts'
-import { privateKeyOf, seededRandom } from '../../../support/ledger-builders.ts'
+import { privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
 const PASSPHRASE = 'correct horse battery staple'
 const KEY = privateKeyOf('someone')

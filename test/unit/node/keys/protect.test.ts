@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert'
 import { chmod, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { genesisFile } from '../../../../ledger/index.ts'
+import { genesisFile } from '../../../../core/ledger/index.ts'
 import { createHome, createKeys, type NodeKeys, openHome, readHome, saveKey } from '../../../../node/index.ts'
 import type { Protection } from '../../../../node/keys/keystore.ts'
 import { protectHome, protectKey } from '../../../../node/keys/protect.ts'
 import { MIN_SCRYPT_N } from '../../../../node/limits.ts'
-import { failsWith } from '../../../support/failures.ts'
-import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { failsWith } from '../../../support/basics/failures.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
 const KEYS: Required<NodeKeys> = createKeys(seededRandom('home'))
 const NAMES = ['network.key', 'validator.key', 'trustee.seed'] as const

@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { allMetrics, namesIn, readSamples } from '../../../support/metrics.ts'
-import { ROOT } from '../../../support/source-files.ts'
+import { allMetrics, namesIn, readSamples } from '../../../support/node/metrics.ts'
+import { ROOT } from '../../../support/source/source-files.ts'
 
 describe('/metrics', () => {
   let text = ''

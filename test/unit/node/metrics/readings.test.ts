@@ -2,8 +2,8 @@ import { strict as assert } from 'node:assert'
 import type { ProtocolStanding } from '../../../../node/chain/protocol-upgrade.ts'
 import { Instruments } from '../../../../node/metrics/instruments.ts'
 import { createReadings } from '../../../../node/metrics/readings.ts'
-import { readSamples } from '../../../support/metrics.ts'
-import { aRunningNetwork } from '../../../support/node-network.ts'
+import { readSamples } from '../../../support/node/metrics.ts'
+import { aRunningNetwork } from '../../../support/node/node-network.ts'
 
 describe('what is read of a node', () => {
   it('tells that a protocol was decided on which this release does not know, and how much time is left', async () => {

@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { concatAll, unwrap } from '../../../../base/index.ts'
-import { type ArchiveEntry, writeArchive } from '../../../../election/index.ts'
-import { archiveTimestamp, boardEntries, electionRecord } from '../../../../ledger/index.ts'
+import { concatAll, unwrap } from '../../../../core/base/index.ts'
+import { type ArchiveEntry, writeArchive } from '../../../../core/election/index.ts'
+import { archiveTimestamp, boardEntries, electionRecord } from '../../../../core/ledger/index.ts'
 import { decodeCertifiedAnswer, encodeUuid, type RequestHandler } from '../../../../network/index.ts'
 import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
 import { ARCHIVE_PATIENCE_MS, MAX_ARCHIVES_AT_ONCE } from '../../../../node/limits.ts'
 import { answerRequests, type ResponderDependencies } from '../../../../node/peers/responder.ts'
-import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node-chain.ts'
+import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
 const BLOCKS = 4
 /** Their files have more bytes than one piece of an archive. */

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { fromHex, unwrap } from '../../../../base/index.ts'
-import { encodeTransaction } from '../../../../ledger/index.ts'
+import { fromHex, unwrap } from '../../../../core/base/index.ts'
+import { encodeTransaction } from '../../../../core/ledger/index.ts'
 import { decodePlacedBallot, encodeLeftOutRequest } from '../../../../network/index.ts'
 import { leftOutAnswer } from '../../../../node/peers/left-out-answer.ts'
 import {
@@ -12,7 +12,7 @@ import {
   cast,
   closeElection,
   extend,
-} from '../../../support/ledger-builders.ts'
+} from '../../../support/ledger/ledger-builders.ts'
 
 /** The voters of the ballots in their order. The voters 1 and 3 are struck off. */
 const VOTERS = [0, 1, 2, 3, 4, 1, 0, 2]

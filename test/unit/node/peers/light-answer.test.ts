@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
 import { memoryLightStore } from '../../../../client/index.ts'
 import { lightBlockOf } from '../../../../client/light/block.ts'
 import { verifyStep } from '../../../../client/light/verify.ts'
-import { blockId } from '../../../../ledger/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { blockId } from '../../../../core/ledger/index.ts'
 import { decodeLightBlock, type LightRequest } from '../../../../network/index.ts'
 import { lightAnswer } from '../../../../node/peers/light-answer.ts'
-import { aNodeChain, type NodeChain } from '../../../support/node-chain.ts'
+import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 
 const LENGTH = 5
 

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
 import { MAX_GOSSIP_BATCH_BYTES } from '../../../../node/limits.ts'
 import { offeredAnswer } from '../../../../node/peers/offered-answer.ts'

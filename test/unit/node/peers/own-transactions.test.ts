@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
 import {
   GOSSIP_BATCH_INTERVAL_MS,
@@ -14,7 +14,7 @@ import {
 } from '../../../../node/limits.ts'
 import { OwnTransactions } from '../../../../node/peers/own-transactions.ts'
 import type { PoolEntry } from '../../../../node/pool/entry.ts'
-import { createManualClock, type ManualClock } from '../../../support/manual-clock.ts'
+import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 
 /** What waits, and the batches that were sent. */
 interface Outlet {

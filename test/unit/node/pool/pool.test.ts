@@ -4,7 +4,7 @@ import {
   decodeTransaction,
   encodeTransaction,
   type Transaction,
-} from '../../../../ledger/index.ts'
+} from '../../../../core/ledger/index.ts'
 import {
   MAX_POOL_PER_SLOT,
   PEER_TRANSACTIONS_BURST,
@@ -12,11 +12,16 @@ import {
 } from '../../../../node/limits.ts'
 import { NO_METER } from '../../../../node/meter.ts'
 import { isNeverValid } from '../../../../node/pool/entry.ts'
-import { aCeremonyRun, anAttempt, certificateBy, dealingBy } from '../../../support/ceremony-builders.ts'
-import { CONTRADICTIONS, evidenceAgainst } from '../../../support/evidence-builders.ts'
-import { aMotion, anApproval } from '../../../support/governance-builders.ts'
-import { aDraft, aPreparation, aRoll, thresholdTrustees } from '../../../support/ledger-builders.ts'
-import { aNodeChain, ballotOn, openElectionOn, openElectionsOn } from '../../../support/node-chain.ts'
+import {
+  aCeremonyRun,
+  anAttempt,
+  certificateBy,
+  dealingBy,
+} from '../../../support/ledger/ceremony-builders.ts'
+import { CONTRADICTIONS, evidenceAgainst } from '../../../support/ledger/evidence-builders.ts'
+import { aMotion, anApproval } from '../../../support/ledger/governance-builders.ts'
+import { aDraft, aPreparation, aRoll, thresholdTrustees } from '../../../support/ledger/ledger-builders.ts'
+import { aNodeChain, ballotOn, openElectionOn, openElectionsOn } from '../../../support/node/node-chain.ts'
 
 function forged(bytes: Uint8Array): Uint8Array {
   const decoded = decodeTransaction(bytes)

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { concatAll } from '../../../../base/index.ts'
-import { identified } from '../../../../ledger/index.ts'
+import { concatAll } from '../../../../core/base/index.ts'
+import { identified } from '../../../../core/ledger/index.ts'
 import { mayShareMessage } from '../../../../node/pool/entry.ts'
-import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node-chain.ts'
+import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
 /** Offers ballots as views of one message. Returns for each whether the pool keeps that message for it. */
 async function keepsMessage(

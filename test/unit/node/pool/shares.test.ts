@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { identified } from '../../../../ledger/index.ts'
+import { identified } from '../../../../core/ledger/index.ts'
 import type { PoolEntry } from '../../../../node/pool/entry.ts'
 import { PoolShares } from '../../../../node/pool/shares.ts'
-import { aDraft, keyOf, signed } from '../../../support/ledger-builders.ts'
+import { aDraft, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'
 
 const NETWORK: Uint8Array = new Uint8Array(32)
 

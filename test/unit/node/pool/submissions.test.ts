@@ -11,7 +11,7 @@ import {
 } from '../../../../node/limits.ts'
 import type { PoolOutcome } from '../../../../node/pool/entry.ts'
 import { Submissions } from '../../../../node/pool/submissions.ts'
-import { createManualClock } from '../../../support/manual-clock.ts'
+import { createManualClock } from '../../../support/basics/manual-clock.ts'
 
 const TAKEN: PoolOutcome = { code: 'accepted', detail: '' }
 

@@ -1,13 +1,13 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
 import { decodeCertifiedBlock } from '../../../../network/index.ts'
 import { MAX_REPORTED_FAULTS } from '../../../../node/limits.ts'
 import { checkChain, faultsOfChain } from '../../../../node/repair/check-chain.ts'
 import { BUCKET, keyIn, uint64 } from '../../../../storage/buckets.ts'
 import { openChainStore } from '../../../../storage/index.ts'
-import { aGenesis } from '../../../support/ledger-builders.ts'
-import { aLongChain } from '../../../support/made-chain.ts'
-import { memoryDatabase } from '../../../support/memory-database.ts'
+import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
+import { aLongChain } from '../../../support/ledger/made-chain.ts'
+import { memoryDatabase } from '../../../support/storage/memory-database.ts'
 
 describe('the check of a chain', () => {
   it('tells so many faults that a person reads them, and counts the rest', async () => {

@@ -13,7 +13,7 @@ import {
 } from '../../../../node/repair/restored-home.ts'
 import { barrierAt } from '../../../../node/repair/signed-slots.ts'
 import { openGuards, saveLastSigned } from '../../../../storage/index.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 function withMarked(use: (paths: DataPaths) => Promise<void>): Promise<void> {
   return inTemporaryDirectory(async (directory) => {

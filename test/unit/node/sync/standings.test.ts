@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { STATUS_SILENCE_MS } from '../../../../node/limits.ts'
 import { Standings } from '../../../../node/sync/standings.ts'
-import { createManualClock } from '../../../support/manual-clock.ts'
-import { createMemoryHub } from '../../../support/memory-hub.ts'
+import { createManualClock } from '../../../support/basics/manual-clock.ts'
+import { createMemoryHub } from '../../../support/network/memory-hub.ts'
 
 describe('since when a peer answers', () => {
   const scene = () => {

@@ -1,6 +1,6 @@
 /** Boards that fail, forget or lie, and seeds that another program has used. */
 import { strict as assert } from 'node:assert'
-import { deriveScalar } from '../../../../crypto/index.ts'
+import { deriveScalar } from '../../../../core/crypto/index.ts'
 import {
   coefficientBytes,
   coefficientPoints,
@@ -8,12 +8,17 @@ import {
   createTrusteeKey,
   encodeTrusteeCertificate,
   encodeTrusteeKey,
-} from '../../../../election/index.ts'
-import { commitmentTo, contextOf, type ElectionDraft, type Transaction } from '../../../../ledger/index.ts'
+} from '../../../../core/election/index.ts'
+import {
+  commitmentTo,
+  contextOf,
+  type ElectionDraft,
+  type Transaction,
+} from '../../../../core/ledger/index.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
-import { aCollectedLog } from '../../../support/collected-log.ts'
-import { seededRandom } from '../../../support/ledger-builders.ts'
-import { aNodeChain, type NodeChain } from '../../../support/node-chain.ts'
+import { seededRandom } from '../../../support/ledger/ledger-builders.ts'
+import { aCollectedLog } from '../../../support/node/collected-log.ts'
+import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 import { heldBy, seedOf } from '../../../support/trustees/material.ts'
 import {
   aDraftOn,

@@ -1,9 +1,9 @@
 /** What a trustee owes an election, in each step of the ceremony and in each phase. */
 import { strict as assert } from 'node:assert'
-import { electionCeremony, type Transaction } from '../../../../ledger/index.ts'
+import { electionCeremony, type Transaction } from '../../../../core/ledger/index.ts'
 import { dutyOf } from '../../../../node/trustee/duty.ts'
-import { aCeremonyRun } from '../../../support/ceremony-builders.ts'
-import { passDeadline } from '../../../support/ceremony-stage.ts'
+import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
+import { passDeadline } from '../../../support/ledger/ceremony-stage.ts'
 import {
   aChain,
   aDecryption,
@@ -18,7 +18,7 @@ import {
   recordOf,
   type TestChain,
   thresholdTrustees,
-} from '../../../support/ledger-builders.ts'
+} from '../../../support/ledger/ledger-builders.ts'
 
 const DRAFT = aDraft(thresholdTrustees(3, 2, ['validator 1']))
 const { uuid, opensAt } = DRAFT

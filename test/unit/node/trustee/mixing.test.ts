@@ -1,20 +1,20 @@
 /** Trustees that shuffle and decrypt the ballots of an election with rankings, with nobody at the keyboard. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../../base/index.ts'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
-import { createAnyBallot } from '../../../../election/any/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { createAnyBallot } from '../../../../core/election/any/index.ts'
 import {
   type ElectionDraft,
   electionOf,
   type Mixing,
   resultOf,
   type TransactionOf,
-} from '../../../../ledger/index.ts'
+} from '../../../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
-import { aCollectedLog } from '../../../support/collected-log.ts'
-import { aGenesis, cast, secretOf, seededRandom } from '../../../support/ledger-builders.ts'
-import { ALL_TYPES, answersOf } from '../../../support/mixing-builders.ts'
-import { aNodeChain, type NodeChain } from '../../../support/node-chain.ts'
+import { aGenesis, cast, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
+import { ALL_TYPES, answersOf } from '../../../support/ledger/mixing-builders.ts'
+import { aCollectedLog } from '../../../support/node/collected-log.ts'
+import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 import { showChain, startAloneOn } from '../../../support/trustees/alone.ts'
 import { heldBy, trusteeNamed } from '../../../support/trustees/material.ts'
 import {

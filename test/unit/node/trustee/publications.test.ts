@@ -1,11 +1,11 @@
 /** Shuffles and decryptions that do not fit one transaction. */
 import { strict as assert } from 'node:assert'
-import { MAX_MIXING_PART_BYTES } from '../../../../ledger/limits.ts'
+import { MAX_MIXING_PART_BYTES } from '../../../../core/ledger/limits.ts'
 import { SILENT } from '../../../../node/index.ts'
 import type { Mixer } from '../../../../node/trustee/mixer.ts'
 import { Publications } from '../../../../node/trustee/publications.ts'
-import { keyOf } from '../../../support/ledger-builders.ts'
-import { createManualClock } from '../../../support/manual-clock.ts'
+import { createManualClock } from '../../../support/basics/manual-clock.ts'
+import { keyOf } from '../../../support/ledger/ledger-builders.ts'
 
 const JOB = { kind: 'shuffle', election: '{}', rows: [] } as const
 const WHOLE = new Uint8Array(2 * MAX_MIXING_PART_BYTES + 7).map((_, i) => i % 251)

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { createElection } from '../../../../election/index.ts'
+import { createElection } from '../../../../core/election/index.ts'
 import { KnownElections } from '../../../../node/verifier/known-elections.ts'
 import { anElection, aQuestion } from '../../../support/election/builders.ts'
 

@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { auditFile } from '../../../../office/audit/audit-file.ts'
-import { hintsPath, writeHints } from '../../../../office/audit/hints.ts'
+import { auditFile } from '../../../../apps/office/audit/audit-file.ts'
+import { hintsPath, writeHints } from '../../../../apps/office/audit/hints.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aQuestion } from '../../../support/election/builders.ts'
 import { aWholeElection } from '../../../support/election/whole-election.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
 
 const desk = { progress: () => {}, signal: () => new AbortController().signal }
 

@@ -2,15 +2,15 @@
 import { strict as assert } from 'node:assert'
 import { closeSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { auditArchive } from '../../../../election/index.ts'
-import { nextBallots } from '../../../../office/audit/audit-task.ts'
-import { type AuditThreads, startAuditThreads } from '../../../../office/audit/audit-threads.ts'
-import { openShared } from '../../../../office/audit/file-source.ts'
-import { auditWith } from '../../../../office/audit/parallel-audit.ts'
+import { nextBallots } from '../../../../apps/office/audit/audit-task.ts'
+import { type AuditThreads, startAuditThreads } from '../../../../apps/office/audit/audit-threads.ts'
+import { openShared } from '../../../../apps/office/audit/file-source.ts'
+import { auditWith } from '../../../../apps/office/audit/parallel-audit.ts'
+import { auditArchive } from '../../../../core/election/index.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { pack, rehashed, unpack } from '../../../support/election/archive-files.ts'
 import { aQuestion } from '../../../support/election/builders.ts'
 import { aWholeElection } from '../../../support/election/whole-election.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
 
 /** Threads are started for an archive of any size. */
 const threads = (count: number): AuditThreads => startAuditThreads(Number.POSITIVE_INFINITY, 1 + count)

@@ -1,14 +1,14 @@
 /** What an audit says about the votes for lists, rankings and grades. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import type { NumbersQuestion } from '../../../../election/any/index.ts'
-import { auditArchive } from '../../../../election/index.ts'
-import { numbersText } from '../../../../office/audit/numbers-results.ts'
-import { resultsJson, resultsText } from '../../../../office/audit/results.ts'
-import { archiveFacts } from '../../../../office/report/archive.ts'
-import { reportPage } from '../../../../office/report/page.ts'
+import { numbersText } from '../../../../apps/office/audit/numbers-results.ts'
+import { resultsJson, resultsText } from '../../../../apps/office/audit/results.ts'
+import { archiveFacts } from '../../../../apps/office/report/archive.ts'
+import { reportPage } from '../../../../apps/office/report/page.ts'
+import type { NumbersQuestion } from '../../../../core/election/any/index.ts'
+import { auditArchive } from '../../../../core/election/index.ts'
+import { htmlFaults } from '../../../support/desk/html.ts'
 import { aCountedArchive } from '../../../support/election/counted-election.ts'
-import { htmlFaults } from '../../../support/html.ts'
 
 const archive = readFileSync('test/vectors/belenios/every-type-of-question.bel')
 const audit = auditArchive(archive)

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { unwrap } from '../../../../base/index.ts'
-import { readRankings } from '../../../../office/counting/read.ts'
+import { readRankings } from '../../../../apps/office/counting/read.ts'
+import { unwrap } from '../../../../core/base/index.ts'
 import { aRankedArchive } from '../../../support/counting/ranked-archive.ts'
 
 const BOARD = {

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
-import type { Rankings } from '../../../../office/counting/rankings.ts'
-import { type ReadRankingsOptions, readRankings } from '../../../../office/counting/read.ts'
-import { anOds, anXlsx } from '../../../support/workbooks.ts'
+import type { Rankings } from '../../../../apps/office/counting/rankings.ts'
+import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/counting/read.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { anOds, anXlsx } from '../../../support/office/workbooks.ts'
 
 const read = (text: string, options: ReadRankingsOptions = {}): Rankings =>
   unwrap(readRankings(new TextEncoder().encode(text), options))

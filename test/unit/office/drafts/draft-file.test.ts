@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../../base/index.ts'
-import { isStrictPublicKey } from '../../../../crypto/index.ts'
-import { readDraft, readTime } from '../../../../office/drafts/draft-file.ts'
-import { draftPreview } from '../../../../office/drafts/preview.ts'
-import { hexBytes } from '../../../support/certified-peers.ts'
-import { aGenesis, aTrustee, keyOf } from '../../../support/ledger-builders.ts'
+import { readDraft, readTime } from '../../../../apps/office/drafts/draft-file.ts'
+import { draftPreview } from '../../../../apps/office/drafts/preview.ts'
+import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { isStrictPublicKey } from '../../../../core/crypto/index.ts'
+import { hexBytes } from '../../../support/client/certified-peers.ts'
+import { aGenesis, aTrustee, keyOf } from '../../../support/ledger/ledger-builders.ts'
 
 const NOW = Date.UTC(2027, 4, 1, 12)
 const TRUSTEES = [1, 2, 3, 4].map((i) => aTrustee(`trustee ${i}`))

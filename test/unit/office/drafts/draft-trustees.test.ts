@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
+import { readTrustees } from '../../../../apps/office/drafts/draft-trustees.ts'
 import { maxFaulty, quorum } from '../../../../consensus/index.ts'
-import { readTrustees } from '../../../../office/drafts/draft-trustees.ts'
-import { aGenesis, aTrustee } from '../../../support/ledger-builders.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'
 
 describe('T21 a draft file that says no threshold', () => {
   it('gets that of consensus for its trustees: the faulty ones cannot decrypt, the others can without them', () => {

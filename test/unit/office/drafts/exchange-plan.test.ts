@@ -1,17 +1,17 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../../base/index.ts'
-import { sha256 } from '../../../../crypto/index.ts'
-import { exchangeIn, exchangeUuid } from '../../../../election/any/index.ts'
-import { checkDraft, encodeTransaction } from '../../../../ledger/index.ts'
-import { readDraft } from '../../../../office/drafts/draft-file.ts'
-import { contentOf, exchangeDrafts, uuidOfContents } from '../../../../office/drafts/exchange-drafts.ts'
-import { withoutExchange } from '../../../../office/drafts/exchange-field.ts'
+import { readDraft } from '../../../../apps/office/drafts/draft-file.ts'
+import { contentOf, exchangeDrafts, uuidOfContents } from '../../../../apps/office/drafts/exchange-drafts.ts'
+import { withoutExchange } from '../../../../apps/office/drafts/exchange-field.ts'
 import {
   type ExchangePlan,
   type ExchangeSurroundings,
   planExchange,
-} from '../../../../office/drafts/exchange-plan.ts'
-import { aDraft, aGenesis, aTrustee, keyOf, signed } from '../../../support/ledger-builders.ts'
+} from '../../../../apps/office/drafts/exchange-plan.ts'
+import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { sha256 } from '../../../../core/crypto/index.ts'
+import { exchangeIn, exchangeUuid } from '../../../../core/election/any/index.ts'
+import { checkDraft, encodeTransaction } from '../../../../core/ledger/index.ts'
+import { aDraft, aGenesis, aTrustee, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'
 
 const DAY = 86_400_000
 const NOW = Date.UTC(2027, 4, 1, 8)

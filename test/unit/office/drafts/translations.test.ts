@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { unwrap } from '../../../../base/index.ts'
+import { certifiedDescription, saveTranslations } from '../../../../apps/office/drafts/translations.ts'
 import { readDescription, readTranslations } from '../../../../client/index.ts'
-import { certifiedDescription, saveTranslations } from '../../../../office/drafts/translations.ts'
-import { translationsAt } from '../../../../web/translations.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { translationsAt } from '../../../../node/web/translations.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const TEXTS = {
   name: 'The bridge',

@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap, utf8 } from '../../../../base/index.ts'
-import { sha256 } from '../../../../crypto/index.ts'
-import { genesisFile, MAX_VALIDATORS, networkIdOf } from '../../../../ledger/index.ts'
+import { differenceTo, foundNetwork } from '../../../../apps/office/founding/founding.ts'
+import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
+import { sha256 } from '../../../../core/crypto/index.ts'
+import { genesisFile, MAX_VALIDATORS, networkIdOf } from '../../../../core/ledger/index.ts'
 import type { Card } from '../../../../node/home/card.ts'
 import { CARD_LIFETIME_MS } from '../../../../node/limits.ts'
-import { differenceTo, foundNetwork } from '../../../../office/founding/founding.ts'
-import { anInstitution, anOffice, MADE } from '../../../support/founders.ts'
+import { anInstitution, anOffice, MADE } from '../../../support/node/founders.ts'
 
 const NOW = Date.parse(MADE) + 3_600_000
 const city = anInstitution('City')

@@ -3,21 +3,21 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import decodeQR from 'qr/decode.js'
-import { unwrap } from '../../../../base/index.ts'
-import { publicCredentialsJson } from '../../../../election/index.ts'
-import { readLanguage, timeWriter } from '../../../../office/letters/language.ts'
-import { LETTERS_END, letter, lettersHead } from '../../../../office/letters/page.ts'
-import { readTemplate } from '../../../../office/letters/template.ts'
-import { LETTER_TEXTS } from '../../../../office/letters/texts.ts'
+import { readLanguage, timeWriter } from '../../../../apps/office/letters/language.ts'
+import { LETTERS_END, letter, lettersHead } from '../../../../apps/office/letters/page.ts'
+import { readTemplate } from '../../../../apps/office/letters/template.ts'
+import { LETTER_TEXTS } from '../../../../apps/office/letters/texts.ts'
 import {
   ELECTION_NAME_LENGTH_MAX,
   LETTERS_IN_FILE_MAX,
   TEMPLATE_BYTES_MAX,
   WHERE_LENGTH_MAX,
-} from '../../../../office/limits.ts'
-import { issueCredentials } from '../../../../office/voters/credentials.ts'
-import { htmlFaults, tagsOf } from '../../../support/html.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+} from '../../../../apps/office/limits.ts'
+import { issueCredentials } from '../../../../apps/office/voters/credentials.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { publicCredentialsJson } from '../../../../core/election/index.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { htmlFaults, tagsOf } from '../../../support/desk/html.ts'
 import { aPerson, type CommandRun, runCommand } from '../../cli/command-line.ts'
 
 const UUID = 'TheBridgeVote27'

@@ -5,11 +5,11 @@ import { once } from 'node:events'
 import { appendFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { MailBook } from '../../../../office/mail/book.ts'
-import type { Recipient } from '../../../../office/mail/recipients.ts'
-import { type Ends, type MailingJob, sendMailing } from '../../../../office/mail/send.ts'
-import { aMailServer, refusal, type TestMailServer } from '../../../support/mail-server.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { MailBook } from '../../../../apps/office/mail/book.ts'
+import type { Recipient } from '../../../../apps/office/mail/recipients.ts'
+import { type Ends, type MailingJob, sendMailing } from '../../../../apps/office/mail/send.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { aMailServer, refusal, type TestMailServer } from '../../../support/office/mail-server.ts'
 
 const voters = (count: number): readonly Recipient[] =>
   Array.from({ length: count }, (_, i) => {
@@ -124,7 +124,7 @@ describe('a mailing', () => {
       { reacts: ({ to }) => void (to === 'v5@athens.example' && kill()) },
       async (server, jobFor, path) => {
         const list = voters(12)
-        const program = fileURLToPath(new URL('../../../support/mailing-process.ts', import.meta.url))
+        const program = fileURLToPath(new URL('../../../support/office/mailing-process.ts', import.meta.url))
         const given = [program, path, JSON.stringify(server.settings), JSON.stringify(list)]
         const child = spawn(process.execPath, ['--import', 'tsx', ...given], { stdio: 'inherit' })
         kill = () => child.kill('SIGKILL')

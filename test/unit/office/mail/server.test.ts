@@ -1,7 +1,7 @@
 /** One connection to a mail server: what arrives there, and what is said when it refuses. */
 import { strict as assert } from 'node:assert'
-import { connectionOptions, MailConnection, type MailServer } from '../../../../office/mail/server.ts'
-import { aMailServer, refusal, type TestMailServer } from '../../../support/mail-server.ts'
+import { connectionOptions, MailConnection, type MailServer } from '../../../../apps/office/mail/server.ts'
+import { aMailServer, refusal, type TestMailServer } from '../../../support/office/mail-server.ts'
 
 const MAIL = { subject: 'Vote', text: 'Good day' }
 

@@ -1,7 +1,7 @@
 /** The texts of e-mails, and the addresses in lists and returned messages. */
 import { strict as assert } from 'node:assert'
-import { addressesIn, addressIn } from '../../../../office/mail/addresses.ts'
-import { faultsOf, writeMail } from '../../../../office/mail/text.ts'
+import { addressesIn, addressIn } from '../../../../apps/office/mail/addresses.ts'
+import { faultsOf, writeMail } from '../../../../apps/office/mail/text.ts'
 
 describe('the text of an e-mail', () => {
   it('has fields, whose values stay text', () => {

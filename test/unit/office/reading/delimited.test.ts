@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { plainCell, unwrap } from '../../../../base/index.ts'
-import { readDelimited } from '../../../../office/reading/delimited.ts'
+import { readDelimited } from '../../../../apps/office/reading/delimited.ts'
+import { plainCell, unwrap } from '../../../../core/base/index.ts'
 
 const cells = (text: string) => unwrap(readDelimited(text)).map((row) => row.cells)
 

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
-import { readStructured } from '../../../../office/reading/structured.ts'
+import { readStructured } from '../../../../apps/office/reading/structured.ts'
+import { unwrap } from '../../../../core/base/index.ts'
 
 const read = (text: string, encoding: 'utf8' | 'utf16le' = 'utf8') =>
   readStructured(new Uint8Array(Buffer.from(text, encoding)))

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { strToU8, zipSync } from 'fflate'
-import { unwrap } from '../../../../base/index.ts'
-import { readTextBytes } from '../../../../office/reading/text.ts'
+import { readTextBytes } from '../../../../apps/office/reading/text.ts'
+import { unwrap } from '../../../../core/base/index.ts'
 
 interface NameList {
   readonly language: string

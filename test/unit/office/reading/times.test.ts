@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
-import { readTime } from '../../../../office/reading/times.ts'
+import { readTime } from '../../../../apps/office/reading/times.ts'
+import { unwrap } from '../../../../core/base/index.ts'
 
 const NOW = Date.UTC(2027, 0, 1)
 const inAthens = (text: string): string => {

@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
 import { strToU8, zipSync } from 'fflate'
-import { unwrap } from '../../../../base/index.ts'
-import { CELLS_MAX, COLUMNS_MAX, UNPACKED_BYTES_MAX } from '../../../../office/limits.ts'
-import { readList } from '../../../../office/reading/read.ts'
-import { SheetBuilder } from '../../../../office/reading/table.ts'
-import { readWorkbook } from '../../../../office/reading/workbook.ts'
-import { anOds, anXlsx } from '../../../support/workbooks.ts'
+import { CELLS_MAX, COLUMNS_MAX, UNPACKED_BYTES_MAX } from '../../../../apps/office/limits.ts'
+import { readList } from '../../../../apps/office/reading/read.ts'
+import { SheetBuilder } from '../../../../apps/office/reading/table.ts'
+import { readWorkbook } from '../../../../apps/office/reading/workbook.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { anOds, anXlsx } from '../../../support/office/workbooks.ts'
 
 describe('a workbook', () => {
   it('has its texts without the pronunciation that Japanese workbooks keep beside them', () => {

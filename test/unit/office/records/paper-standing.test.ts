@@ -1,9 +1,9 @@
 /** What may be wrong with totals of paper ballots, and how far the registrars are with them. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import type { PaperTotals } from '../../../../ledger/index.ts'
-import { checkTransaction } from '../../../../ledger/index.ts'
-import { doubtsAbout, paperStanding, revealsVotes } from '../../../../office/records/paper-standing.ts'
+import { doubtsAbout, paperStanding, revealsVotes } from '../../../../apps/office/records/paper-standing.ts'
+import type { PaperTotals } from '../../../../core/ledger/index.ts'
+import { checkTransaction } from '../../../../core/ledger/index.ts'
 import {
   aChain,
   anOpenElection,
@@ -13,7 +13,7 @@ import {
   extend,
   recordOf,
   type TestChain,
-} from '../../../support/ledger-builders.ts'
+} from '../../../support/ledger/ledger-builders.ts'
 
 const QUESTIONS = [
   { question: 'Shall it be built?', answers: ['Yes', 'No'], blank: true, min: 1, max: 1 },

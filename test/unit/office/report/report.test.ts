@@ -1,18 +1,23 @@
 /** The report of an election: what it says, and that no name in it can do more than be read. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
+import { foundersOf } from '../../../../apps/office/names.ts'
+import { archiveFacts } from '../../../../apps/office/report/archive.ts'
+import type { ReportContent } from '../../../../apps/office/report/figures.ts'
+import { reportPage } from '../../../../apps/office/report/page.ts'
 import { actsForPeople, PLAIN_WORDS } from '../../../../client/index.ts'
-import { AUDIT_CHECKS } from '../../../../election/audit/findings.ts'
-import { auditArchive, choiceNames } from '../../../../election/index.ts'
-import { foundersOf } from '../../../../office/names.ts'
-import { archiveFacts } from '../../../../office/report/archive.ts'
-import type { ReportContent } from '../../../../office/report/figures.ts'
-import { reportPage } from '../../../../office/report/page.ts'
-import { archiveOf, aStage, aTalliedStage, type CeremonyStage } from '../../../support/ceremony-stage.ts'
-import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/certified-peers.ts'
-import { createClient } from '../../../support/client.ts'
-import { htmlFaults, tagsOf } from '../../../support/html.ts'
-import { extend, seededRandom } from '../../../support/ledger-builders.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { AUDIT_CHECKS } from '../../../../core/election/audit/findings.ts'
+import { auditArchive, choiceNames } from '../../../../core/election/index.ts'
+import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
+import { createClient } from '../../../support/client/client.ts'
+import { htmlFaults, tagsOf } from '../../../support/desk/html.ts'
+import {
+  archiveOf,
+  aStage,
+  aTalliedStage,
+  type CeremonyStage,
+} from '../../../support/ledger/ceremony-stage.ts'
+import { extend, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
 type Whole = Required<Omit<ReportContent, 'problem'>>
 

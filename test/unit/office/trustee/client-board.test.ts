@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { equalBytes } from '../../../../base/index.ts'
-import { createUuid } from '../../../../election/index.ts'
-import { encodeCeremony } from '../../../../ledger/ceremony-ssz.ts'
+import { createClientBoard } from '../../../../apps/office/trustee/client-board.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
+import { createUuid } from '../../../../core/election/index.ts'
+import { encodeCeremony } from '../../../../core/ledger/ceremony/ceremony-ssz.ts'
 import {
   type Ceremony,
   type ElectionDraft,
@@ -12,11 +13,10 @@ import {
   type SummaryProof,
   type Transaction,
   transactionId,
-} from '../../../../ledger/index.ts'
+} from '../../../../core/ledger/index.ts'
 import { MAX_NEW_READS, MAX_OWN_READS } from '../../../../node/limits.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
-import { createClientBoard } from '../../../../office/trustee/client-board.ts'
-import { anAttempt, certificateBy, commitmentBy } from '../../../support/ceremony-builders.ts'
+import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import {
   aCopy,
   aHub,
@@ -29,9 +29,10 @@ import {
   type TestPeer,
   type View,
   viewOf,
-} from '../../../support/certified-peers.ts'
-import { createClient } from '../../../support/client.ts'
-import { aMotion, anApproval, LATER_RELEASE } from '../../../support/governance-builders.ts'
+} from '../../../support/client/certified-peers.ts'
+import { createClient } from '../../../support/client/client.ts'
+import { anAttempt, certificateBy, commitmentBy } from '../../../support/ledger/ceremony-builders.ts'
+import { aMotion, anApproval, LATER_RELEASE } from '../../../support/ledger/governance-builders.ts'
 import {
   aBallot,
   aChain,
@@ -51,9 +52,8 @@ import {
   seededRandom,
   type TestChain,
   thresholdTrustees,
-} from '../../../support/ledger-builders.ts'
-import { createManualClock, type ManualClock } from '../../../support/manual-clock.ts'
-import type { MemoryHub } from '../../../support/memory-hub.ts'
+} from '../../../support/ledger/ledger-builders.ts'
+import type { MemoryHub } from '../../../support/network/memory-hub.ts'
 
 const TRUSTEES = thresholdTrustees(3, 2)
 const DRAFT = aDraft(TRUSTEES)

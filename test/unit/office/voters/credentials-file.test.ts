@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
-import { createCredential } from '../../../../election/index.ts'
-import { readCredentials } from '../../../../office/voters/credentials-file.ts'
-import { seededRandom } from '../../../support/ledger-builders.ts'
+import { readCredentials } from '../../../../apps/office/voters/credentials-file.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { createCredential } from '../../../../core/election/index.ts'
+import { seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
 const read = (text: string, encoding: 'utf8' | 'utf16le' = 'utf8') =>
   readCredentials(new Uint8Array(Buffer.from(text, encoding)))

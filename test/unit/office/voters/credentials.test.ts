@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { concatAll, fromHex, unwrap } from '../../../../base/index.ts'
-import { entriesOf, tableOf, writeIssued, writeRoll } from '../../../../office/voters/credentials.ts'
-import { readCredentials, readHolders } from '../../../../office/voters/credentials-file.ts'
-import { readVoterList } from '../../../../office/voters/voter-list.ts'
-import { releasedFiles } from '../../../support/old-database.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
+import { entriesOf, tableOf, writeIssued, writeRoll } from '../../../../apps/office/voters/credentials.ts'
+import { readCredentials, readHolders } from '../../../../apps/office/voters/credentials-file.ts'
+import { readVoterList } from '../../../../apps/office/voters/voter-list.ts'
+import { concatAll, fromHex, unwrap } from '../../../../core/base/index.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { releasedFiles } from '../../../support/releases/old-database.ts'
 
 describe('the files for voters', () => {
   it('are those of the released version for the same list, apart from the mark of their encoding', () =>

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../../base/index.ts'
-import { readEnrolments } from '../../../../office/voters/enrolments-file.ts'
+import { readEnrolments } from '../../../../apps/office/voters/enrolments-file.ts'
+import { toHex, unwrap } from '../../../../core/base/index.ts'
 
 const ENTRIES = ['Zoë Müller', 'Sato, Hanako'].map((name, i) => ({
   name,

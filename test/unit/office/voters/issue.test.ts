@@ -1,8 +1,8 @@
 /** New private credentials, also for one of several exchanges. */
 import { strict as assert } from 'node:assert'
-import { groupOf } from '../../../../election/any/index.ts'
-import { credentialSecret, publicCredentials } from '../../../../election/index.ts'
-import { inAdvance, issueOnThreads } from '../../../../office/voters/issue.ts'
+import { inAdvance, issueOnThreads } from '../../../../apps/office/voters/issue.ts'
+import { groupOf } from '../../../../core/election/any/index.ts'
+import { credentialSecret, publicCredentials } from '../../../../core/election/index.ts'
 
 const [UUID, RESERVE] = ['ExchangeExchange', 'ReserveReserve11']
 const GROUPS = 3

@@ -2,16 +2,16 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../../base/index.ts'
+import { type PaperVoter, readPaperVoters } from '../../../../apps/office/voters/paper-voters.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import {
   createPaperCode,
   credentialSecret,
   paperCodeText,
   publicCredential,
-} from '../../../../election/index.ts'
-import { type PaperVoter, readPaperVoters } from '../../../../office/voters/paper-voters.ts'
+} from '../../../../core/election/index.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { seeded } from '../../../support/election/builders.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
 
 const UUID = 'WnyhTPYF4WmyKH'
 const OTHER = 'odwGo8izwpBm4A'

@@ -2,11 +2,13 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../../base/index.ts'
-import { publicCredential } from '../../../../election/index.ts'
-import { genesisFile } from '../../../../ledger/index.ts'
-import { type Participant, readParticipation } from '../../../../office/voters/participation.ts'
-import { type Lies, viewOf } from '../../../support/certified-peers.ts'
+import { type Participant, readParticipation } from '../../../../apps/office/voters/participation.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { publicCredential } from '../../../../core/election/index.ts'
+import { genesisFile } from '../../../../core/ledger/index.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { type Lies, viewOf } from '../../../support/client/certified-peers.ts'
+import { aWebPeer } from '../../../support/client/web-peers.ts'
 import {
   aBallot,
   aChain,
@@ -18,9 +20,7 @@ import {
   closeElection,
   extend,
   secretOf,
-} from '../../../support/ledger-builders.ts'
-import { inTemporaryDirectory } from '../../../support/temporary-directory.ts'
-import { aWebPeer } from '../../../support/web-peers.ts'
+} from '../../../support/ledger/ledger-builders.ts'
 
 const NAMES = ['Ada', 'Ben', 'Cy', 'Dora', 'Eve']
 const DESK = {

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../base/index.ts'
-import { accountOf } from '../../../../office/voters/account.ts'
-import { readVoterList, type VoterOptions } from '../../../../office/voters/voter-list.ts'
-import { anXlsx } from '../../../support/workbooks.ts'
+import { accountOf } from '../../../../apps/office/voters/account.ts'
+import { readVoterList, type VoterOptions } from '../../../../apps/office/voters/voter-list.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { anXlsx } from '../../../support/office/workbooks.ts'
 
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text)
 const read = (text: string, options?: VoterOptions) => unwrap(readVoterList(bytesOf(text), options))

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { weightReport, weightWarning } from '../../../../office/voters/weight-report.ts'
+import { weightReport, weightWarning } from '../../../../apps/office/voters/weight-report.ts'
 
 const warningFor = (...weights: readonly bigint[]): string | undefined => weightWarning(weightReport(weights))
 

@@ -1,7 +1,7 @@
 /** Choices, as the page checks them and as a ballot has them. */
 import assert from 'node:assert/strict'
+import { excessOf, isSkipped, NO_CHOICE, numbersOf } from '../../../../apps/pages/vote/choices.ts'
 import type { Question } from '../../../../client/pages.ts'
-import { excessOf, isSkipped, NO_CHOICE, numbersOf } from '../../../../pages/vote/choices.ts'
 
 const question = (min: number, max: number, blank = false): Question => ({
   question: 'Which projects come next?',

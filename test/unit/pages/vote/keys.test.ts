@@ -1,7 +1,7 @@
 /** The keys of voters who log in: what the browser keeps, and which key a log-in belongs to. */
 import assert from 'node:assert/strict'
-import { type Key, openKeys } from '../../../../pages/vote/enrolment/keys.ts'
-import { readArrival } from '../../../../pages/vote/enrolment/log-in.ts'
+import { type Key, openKeys } from '../../../../apps/pages/vote/enrolment/keys.ts'
+import { readArrival } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 
 const aKey = (election: string, more: Partial<Key> = {}): Key => ({
   ...{ election, code: `code of ${election}`, nonce: `nonce of ${election}`, entry: '{}' },

@@ -1,11 +1,11 @@
 /** Rankings, grades, points and lists, as the page checks them and as a ballot has them. */
 import assert from 'node:assert/strict'
+import { type Choice, excessOf, NO_CHOICE } from '../../../../apps/pages/vote/choices.ts'
+import type { Kinds } from '../../../../apps/pages/vote/kinds/kind.ts'
+import { openKinds } from '../../../../apps/pages/vote/kinds/kinds.ts'
 import { methodOf } from '../../../../client/index.ts'
 import type { Question } from '../../../../client/pages.ts'
-import { countBallots, type Method } from '../../../../election/counting/index.ts'
-import { type Choice, excessOf, NO_CHOICE } from '../../../../pages/vote/choices.ts'
-import type { Kinds } from '../../../../pages/vote/kinds/kind.ts'
-import { openKinds } from '../../../../pages/vote/kinds/kinds.ts'
+import { countBallots, type Method } from '../../../../core/election/counting/index.ts'
 
 const ANSWERS = ['Green', 'Blue', 'Red']
 

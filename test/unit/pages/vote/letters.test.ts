@@ -1,10 +1,10 @@
 /** Letters of an exchange: when they can be exchanged, and which key the browser keeps. */
 import assert from 'node:assert/strict'
+import { findUnconfirmed } from '../../../../apps/pages/vote/enrolment/enrolment.ts'
+import { openKeys } from '../../../../apps/pages/vote/enrolment/keys.ts'
+import { exchangeLetter, lettersIn, statusOf } from '../../../../apps/pages/vote/enrolment/letters.ts'
+import type { State } from '../../../../apps/pages/vote/enrolment/state.ts'
 import type { PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
-import { findUnconfirmed } from '../../../../pages/vote/enrolment/enrolment.ts'
-import { openKeys } from '../../../../pages/vote/enrolment/keys.ts'
-import { exchangeLetter, lettersIn, statusOf } from '../../../../pages/vote/enrolment/letters.ts'
-import type { State } from '../../../../pages/vote/enrolment/state.ts'
 
 type Exchange = Parameters<typeof lettersIn>[0][number]
 

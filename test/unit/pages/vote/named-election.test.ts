@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { namedElection } from '../../../../pages/vote/named-election.ts'
+import { namedElection } from '../../../../apps/pages/vote/named-election.ts'
 
 const ELECTION = 'WnyhTPYF4WmyKH'
 const CODE = 'EDeCt-fTXyGG-uRJsd-HAxeqa'

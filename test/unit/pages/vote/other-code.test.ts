@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import type { Key } from '../../../../pages/vote/enrolment/keys.ts'
-import { readyText } from '../../../../pages/vote/enrolment/screens/voting.ts'
-import type { State } from '../../../../pages/vote/enrolment/state.ts'
-import { TEXTS } from '../../../../pages/vote/enrolment/texts/en.ts'
-import { admit } from '../../../../pages/vote/screens/code.ts'
-import { emptyMemory, type Visit } from '../../../../pages/vote/visit.ts'
+import type { Key } from '../../../../apps/pages/vote/enrolment/keys.ts'
+import { readyText } from '../../../../apps/pages/vote/enrolment/screens/voting.ts'
+import type { State } from '../../../../apps/pages/vote/enrolment/state.ts'
+import { TEXTS } from '../../../../apps/pages/vote/enrolment/texts/en.ts'
+import { admit } from '../../../../apps/pages/vote/screens/code.ts'
+import { emptyMemory, type Visit } from '../../../../apps/pages/vote/visit.ts'
 
 describe("the voters' page, when the next voter starts with another code", () => {
   it('forgets the choices and the ballot of the voter before', async () => {

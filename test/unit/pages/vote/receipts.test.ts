@@ -1,6 +1,6 @@
 /** What the page stores on the device. */
 import assert from 'node:assert/strict'
-import { openOwnBallots } from '../../../../pages/vote/receipts.ts'
+import { openOwnBallots } from '../../../../apps/pages/vote/receipts.ts'
 
 const ARRIVED = { tracker: 'abc', receipt: '{}', time: 1 }
 

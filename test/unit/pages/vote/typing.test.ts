@@ -1,8 +1,8 @@
 /** Typing errors in a voting code, as the page names them. */
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import { parseCredential } from '../../../../election/index.ts'
-import { slipIn } from '../../../../pages/vote/typing.ts'
+import { slipIn } from '../../../../apps/pages/vote/typing.ts'
+import { parseCredential } from '../../../../core/election/index.ts'
 
 const CODE = 'EiQxG-BtLz6G-TXccX-JhmnwQ'
 

@@ -1,0 +1,102 @@
+/** `psephos export` and `records`, for one election or for a poll over several electorates. */
+
+import type { CertifiedPoll, ElectionRecords } from '../../../client/index.ts'
+import { type ExportOptions, exportArchives } from '../../office/audit/export.ts'
+import { writeHints } from '../../office/audit/hints.ts'
+import { auditFailure } from '../../office/audit/verify.ts'
+import { orFail } from '../../office/error.ts'
+import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { pollOf } from '../../office/records/poll-text.ts'
+import { recordsJson, recordsText } from '../../office/records/records-text.ts'
+import { reportElection, reportPoll } from '../../office/report/certified.ts'
+import { oneLine } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+
+/** Writes the archive of one election, or a directory with an archive for each electorate of a poll. */
+export async function runExport(
+  id: string,
+  options: ExportOptions & { readonly hints?: boolean },
+  context: Context,
+): Promise<void> {
+  const { isPoll, archives } = await exportArchives(id, options, context)
+  const hints: (string | undefined)[] = []
+  if (options.hints === true)
+    for (const { archive } of archives) hints.push(await writeHints(archive, context))
+  const views = archives.map(({ electorate, archive, proofs, bytes, record, isUpdate }, i) => {
+    const { draft, phase, board } = record
+    const ballots = record.ballots - (record.paper?.leftOut ?? 0)
+    context.say(
+      `${archive}: ${bytes} bytes, ${ballots} ballots, phase ${phase}; its last event is certified by a quorum.`,
+      ...(isUpdate ? ['It extends the earlier archive in this file: nothing is missing or changed.'] : []),
+      ...(proofs === undefined
+        ? []
+        : [`${proofs}: the proofs of the decryptions. Keep it beside the archive.`]),
+      `Recount it: psephos audit ${archive}${hints[i] === undefined ? '' : ` --hints ${hints[i]}`}`,
+    )
+    const events = (board?.height ?? -1) + 1
+    const about = { election: draft.uuid, archive, bytes, phase, events, ballots }
+    return {
+      ...(isPoll && { electorate }),
+      ...about,
+      ...(proofs && { proofs }),
+      ...(hints[i] && { hints: hints[i] }),
+    }
+  })
+  context.end({ ok: true, ...(isPoll ? { poll: id, archives: views } : views[0]) })
+}
+
+export interface RecordsOptions extends NetworkOptions {
+  /** The path of the report. Without it, the command prints the records. */
+  readonly html?: string
+}
+
+export async function runRecords(id: string, options: RecordsOptions, context: Context): Promise<void> {
+  const { html } = options
+  await withNetwork(options, context, async (network) => {
+    const { client, trust } = network
+    const poll = await pollOf(client, id)
+    if (html !== undefined && poll !== undefined) return reportAll(poll, html, network, context)
+    if (html !== undefined) return reportOne(id, html, network, context)
+    const all: ElectionRecords[] = []
+    for (const uuid of poll?.electorates.map(({ read }) => read.record.draft.uuid) ?? [id]) {
+      context.progress(`looking for the acts of election ${uuid}, and verifying the blocks that have them`)
+      all.push(orFail(await client.records(uuid)))
+    }
+    context.say(all.map((records) => recordsText(records, trust.genesis.network)).join('\n\n\n'))
+    const views = all.map(recordsJson)
+    if (poll === undefined) return context.end(views[0] ?? {})
+    const electorates = views.map((view, i) => ({ electorate: poll.electorates[i]?.name, ...view }))
+    context.end({ ok: true, poll: id, name: poll.name, electorates })
+  })
+}
+
+/** Writes the report of an election. If its audit fails, the command still writes the report and then fails. */
+async function reportOne(uuid: string, file: string, network: Connection, context: Context): Promise<void> {
+  const { chain, summary, problem } = await reportElection(uuid, file, network, context)
+  const { read, acts } = chain.records
+  const outcome = problem === undefined ? 'every check passed' : 'a check that FAILED'
+  context.say(
+    `${file}: the report of ${oneLine(read.record.draft.name)}, with ${acts.length} acts` +
+      `${summary === undefined ? '' : ` and ${outcome}`}. ` +
+      'It is a single file; open or print it in any browser.',
+  )
+  const audit = summary && { audit: summary }
+  context.end({ ...recordsJson(chain.records), ok: problem === undefined, report: file, ...audit })
+  if (problem !== undefined) throw auditFailure(problem)
+}
+
+async function reportAll(
+  poll: CertifiedPoll,
+  file: string,
+  network: Connection,
+  context: Context,
+): Promise<void> {
+  const { problem } = await reportPoll(poll, file, network, context)
+  context.say(
+    `${file}: the report of ${oneLine(poll.name)}, with the sum of ${poll.electorates.length} ` +
+      `electorates${problem === undefined ? '' : ' and a check that FAILED'}. ` +
+      'For all acts in one of them: psephos records UUID --html FILE',
+  )
+  context.end({ ok: problem === undefined, poll: poll.id, name: poll.name, report: file })
+  if (problem !== undefined) throw auditFailure(problem)
+}

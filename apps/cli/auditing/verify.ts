@@ -1,0 +1,75 @@
+/** `psephos verify UUID` and `psephos compare A.bel B.bel`. */
+
+import { hasPaperBallots, recordFigures } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import type { AuditReport } from '../../../core/election/audit/index.ts'
+import { compareArchives } from '../../../core/election/index.ts'
+import { withFile } from '../../office/audit/file-source.ts'
+import { resultsJson } from '../../office/audit/results.ts'
+import { auditText } from '../../office/audit/timed-audit.ts'
+import { auditFailure, type VerifyOptions, verifyElection } from '../../office/audit/verify.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import { localTime } from '../../office/local-time.ts'
+import { isoTime } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+
+export async function runVerify(uuid: string, options: VerifyOptions, context: Context): Promise<void> {
+  const { certified, genesis, urn, audit, problem } = await verifyElection(uuid, options, context)
+  const { height, time, record } = certified
+  const { phase, board } = record
+  const hasPaper = hasPaperBallots(recordFigures(record))
+  context.say(await auditText(audit, hasPaper))
+  if (problem === undefined)
+    context.say(
+      `\n${verifiedText(audit.report)}. No peer had to be trusted.`,
+      `At height ${height} (${localTime(time)}), a quorum of the ${genesis.validators.length} validators of "${genesis.network}" certified that this is the record of the election.`,
+    )
+  if (problem === undefined && urn !== undefined)
+    context.say(
+      `${urn.ballots} ballots were cast. ${urn.leftOut} of them are not in the record, because their voters voted on paper. The command has checked each of these ballots: enough registrars have signed that its voter was struck off. They struck off ${urn.struck} voters in all.`,
+    )
+  context.end({
+    ...audit.summary,
+    ...(hasPaper && audit.summary.results && { results: await resultsJson(audit.report.outcomes, true) }),
+    ok: problem === undefined,
+    phase,
+    height,
+    time: isoTime(time),
+    ...(urn && { urn }),
+    ...(board && { board: { height: board.height, hash: toHex(board.hash) } }),
+  })
+  if (problem !== undefined) throw auditFailure(problem)
+}
+
+function verifiedText({ result, unproven }: AuditReport): string {
+  if (unproven !== undefined)
+    return 'Everything published was verified here, but decryptions from before protocol version 4 have no full proof'
+  return result === undefined
+    ? 'Everything published so far was verified here'
+    : 'Everything was verified here: roll, keys, every ballot, the tally, every decryption and the result'
+}
+
+/** Lists what the later archive lacks or has changed of the earlier one, and fails then with `board-changed`. The official tool says verify-diff. */
+export async function runCompare(
+  earlier: string,
+  later: string,
+  _options: object,
+  context: Context,
+): Promise<void> {
+  const differences = orFail(
+    withFile(earlier, (before) => withFile(later, (after) => compareArchives(before, after))),
+  )
+  context.say(
+    differences.length === 0
+      ? `${later} extends ${earlier}: nothing is missing, changed or moved.`
+      : `${later} does not extend ${earlier}:\n\n${differences.map((line) => `  ${line}`).join('\n')}`,
+  )
+  context.end({ ok: differences.length === 0, differences })
+  const [first, ...more] = differences
+  if (first === undefined) return
+  const others = more.length === 0 ? '' : ', and there are more differences'
+  throw new OfficeError(
+    'board-changed',
+    `${first}${others}; keep both files: if both are from the same election, they are evidence that its record was changed`,
+  )
+}

@@ -1,0 +1,38 @@
+/** What a command gets from the process that runs it. */
+import type { AuditThreads } from '../office/audit/audit-threads.ts'
+import type { Desk } from '../office/prompter.ts'
+import type { Screen } from './operating/screen.ts'
+import type { Output } from './output.ts'
+
+export interface Terminal {
+  /** Asks a question and returns the line that the person types; rejects with `interrupted` if the input ends, or if the signal withdraws the question. */
+  ask(question: string, typing: 'shown' | 'hidden', signal?: AbortSignal): Promise<string>
+}
+
+export interface Surroundings extends Pick<Desk, 'signal'> {
+  /** Standard input. A command reads it only if an option says so. */
+  readonly stdin: AsyncIterable<Uint8Array | string>
+  /** Undefined if there is no person to ask. */
+  readonly terminal?: Terminal
+  /** Undefined if standard output is not a terminal, or if there is no keyboard. */
+  readonly screen?: Screen
+  /** The cost of new keystores (scrypt's n), set by tests that need another cost than the default. */
+  readonly scryptN?: number
+  /** Calls `act` at each SIGHUP, which tells a daemon that its settings changed. Undefined on systems without signals. */
+  readonly onHangUp?: (act: () => void) => void
+  /** Threads that were started for `audit` before its options were parsed. */
+  readonly auditThreads?: AuditThreads
+  readonly version: string
+  /** The command line that runs this program again: the executable and its first arguments. */
+  readonly self: readonly string[]
+}
+
+export interface Context extends Surroundings, Output, Desk {}
+
+/** The options that answer a command's questions beforehand. */
+export interface Answers {
+  /** A file with the passphrase of the present keys, or `-` for standard input. */
+  readonly passphraseFile?: string
+  /** Whether to do it without asking. */
+  readonly yes?: boolean
+}

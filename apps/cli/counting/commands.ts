@@ -1,0 +1,116 @@
+/** `count`. */
+import { InvalidArgumentError, Option } from 'commander'
+import { METHODS } from '../../../core/election/counting/index.ts'
+import type { Command } from '../command.ts'
+
+const SEATS_MAX = 256
+const POINTS_MAX = 1_000_000
+
+export function defineCounting(program: Command): void {
+  program
+    .command('count')
+    .summary('count rankings, grades or points by the method that you choose')
+    .description('count ballots that rank or grade answers, and explain the result')
+    .argument('<file>', 'a spreadsheet, CSV, BLT or PrefLib file, ballots in JSON, or a .bel archive')
+    .choice('--method <name>', 'how to count; an archive can name its method itself', METHODS)
+    .number('--seats <n>', 'how many answers win (default: 1, or what the file says)', {
+      min: 1,
+      max: SEATS_MAX,
+    })
+    .addOption(
+      new Option(
+        '--grades <names>',
+        'the grades, best first, such as "Good, Fair, Poor", or their number',
+      ).argParser(gradesOf),
+    )
+    .number('--points <n>', 'score: the most points for an answer (default: no limit)', {
+      min: 1,
+      max: POINTS_MAX,
+    })
+    .choice(
+      '--ties <rule>',
+      'in methods with rounds, what decides ties: the order of the answers (default), or first the votes in earlier rounds',
+      ['order', 'earlier-rounds'],
+    )
+    .addOption(
+      new Option(
+        '--tie-order <names>',
+        'all answers in the order in which they win ties, such as one drawn by lot',
+      ).argParser(namesOf),
+    )
+    .number('--question <n>', 'the question of an archive, if several are ranked or graded', {
+      min: 1,
+      max: 64,
+    })
+    .option('--sheet <name>', 'the sheet of a workbook')
+    .option('--encoding <name>', 'the encoding of a text file, such as windows-1252')
+    .option('--yes', 'count without asking whether the file was understood')
+    .explain(HELP)
+    .examples(
+      'psephos count board.csv --method instant-runoff',
+      'psephos count board.xlsx --method stv --seats 3',
+      'psephos count grades.csv --method majority-judgment --grades "Good, Fair, Poor"',
+      'psephos count election.bel --json',
+    )
+    .runs(async () => (await import('./count.ts')).runCount)
+
+  program
+    .command('print')
+    .summary('print ranked or graded ballots, to count them by hand')
+    .description('write the ballots of a ranked or graded question, each on a page of its own')
+    .argument('<file>', 'a .bel archive of an election with a result')
+    .requiredOption('--out <file>', 'an HTML file, which any browser prints')
+    .number('--question <n>', 'the number of the question, if several are ranked or graded', {
+      min: 1,
+      max: 64,
+    })
+    .explain(PRINT_HELP)
+    .examples(
+      'psephos export UUID --out election.bel --home ./town/node-1',
+      'psephos print election.bel --out ballots.html',
+    )
+    .runs(async () => (await import('./print.ts')).runPrint)
+}
+
+const PRINT_HELP = `
+The command first makes every check of psephos audit. The ballots are in the order of the result, into which the trustees
+have shuffled them, so no page shows whose ballot it is. The first page says how to count them by hand. More than 500
+ballots go into several files beside it: ballots-001.html, ballots-002.html and so on.
+
+Ballots with simple choices or lists cannot be printed. The trustees decrypt only their sum, never a single ballot.`
+
+const HELP = `
+A list has a row for each ballot. Its columns are the answers, with the place of each:
+
+  Ann,Bob,Cy
+  1,2,3
+  2,,1
+
+or the places, with an answer in each:
+
+  1st,2nd,3rd
+  Ann,Bob,Cy
+  Cy,Ann,
+
+Methods:
+  instant-runoff       one winner: the last answer drops out until one has half of the votes
+  stv                  several seats in proportion to the votes, as Belenios counts
+  scottish-stv         the same by the rules of Scotland's local elections
+  schulze              one winner, who beats each other answer (Condorcet)
+  majority-judgment    grades: the best middle grade wins
+  majority-judgment-belenios   the same, as Belenios counts
+  borda, score, approval       points: the greatest sum wins`
+
+function namesOf(text: string): readonly string[] {
+  const names = text.split(text.includes(';') ? ';' : ',').map((name) => name.trim())
+  if (names.includes(''))
+    throw new InvalidArgumentError('Write names with commas or semicolons between them.')
+  return names
+}
+
+/** Grades by name, or the numbers up to the one that was given. */
+function gradesOf(text: string): readonly string[] {
+  return /^\d{1,3}$/.test(text.trim())
+    ? Array.from({ length: Number(text) }, (_, i) => String(i + 1))
+    : namesOf(text)
+}

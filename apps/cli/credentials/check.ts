@@ -1,0 +1,99 @@
+/**
+ * `psephos credentials check`: checks that a voter's own credential is on the roll that a quorum certified. If it is missing, or if a registrar has put another one
+ * in its place, there is still time to correct that before the election opens. The private credential stays on this machine.
+ */
+
+import type { Client } from '../../../client/index.ts'
+import { fromHex } from '../../../core/base/index.ts'
+import { credentialSecret, parseCredential, publicCredential } from '../../../core/election/index.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import { localTime } from '../../office/local-time.ts'
+import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import type { Answers, Context } from '../context.ts'
+import { readCredential } from '../credential.ts'
+import { requireOneStdin } from '../passphrase.ts'
+import { type EnrolmentFile, enrolmentPath, readEnrolmentFile } from './enrolment-file.ts'
+
+export async function runCheck(
+  uuid: string,
+  options: NetworkOptions & Answers & { readonly credential: string },
+  context: Context,
+): Promise<void> {
+  const { credential: file } = options
+  requireOneStdin(file, options.passphraseFile)
+  const credential = parseCredential(await readCredential(file, uuid, context))
+  if (!credential.ok) throw new OfficeError('unknown-credential', credential.error.detail)
+  const enrolled = file === '-' ? undefined : await readEnrolmentFile(file)
+  const complaint = complaintText(file, enrolled)
+  const point = publicCredential(credentialSecret(uuid, credential.value))
+  await withNetwork(options, context, async ({ client }) => {
+    const { record } = orFail(await client.election(uuid))
+    if (record.phase === 'abandoned') throw abandoned(`election ${uuid}`, record.reason)
+    if (record.roll === undefined) throw await withoutRoll(client, uuid, enrolled, complaint)
+    const standing = orFail(await client.voter(uuid, point))
+    if (!standing.isOnRoll)
+      throw new OfficeError(
+        'unknown-credential',
+        `this credential is not among the ${record.roll.voters} on the roll of election ${uuid}. ${complaint}`,
+      )
+    const { height, time, weight } = standing
+    context.say(
+      `This credential is on the roll of election ${uuid}${weight === 1n ? '' : `, with weight ${weight}`}. Certified at height ${height}, ${localTime(time)}.`,
+    )
+    context.end({ ok: true, election: uuid, weight, height })
+  })
+}
+
+/** What was handed in for an election or exchange that was abandoned is void. */
+function abandoned(what: string, reason = 'no reason is given'): OfficeError {
+  return new OfficeError(
+    'abandoned',
+    `${what} was abandoned: ${reason}. So this credential is void. If the vote is held anew, enrol again; ask the registrars`,
+  )
+}
+
+/** What voters do who are missing on a roll. */
+function complaintText(file: string, enrolled: EnrolmentFile | undefined): string {
+  if (enrolled === undefined)
+    return 'First check it for typing errors: capital and small letters differ. If it is correct, ask a registrar, and show what you handed in'
+  const { receipts, registrar, contact } = enrolled
+  if (receipts.length === 0)
+    return `No desk has given a receipt for it, so you have not enrolled with it. Repeat \`credentials enrol\` with --out ${file} as long as enrolment is open, or ask ${registrar}`
+  return `Complain at once, while the roll can still be corrected: show ${enrolmentPath(file)} to ${registrar}${contact === undefined ? '' : ` (${contact})`}. It has the receipts of ${receipts.length} desks, and no secret. Never show the credential itself`
+}
+
+/** Says how far the roll is. With an exchange, the voter's ticket can be looked up before the roll is made. */
+async function withoutRoll(
+  client: Client,
+  uuid: string,
+  enrolled: EnrolmentFile | undefined,
+  complaint: string,
+): Promise<OfficeError> {
+  const missing = (text: string): OfficeError =>
+    new OfficeError('roll-missing', `election ${uuid} has no accepted roll yet; ${text}`)
+  if (enrolled === undefined || enrolled.receipts.length === 0) return missing('try again later')
+  if (!enrolled.hidesWhoVotes)
+    return missing(`the registrars make it after ${localTime(enrolled.closesAt)}; look again then`)
+  const tickets = await Promise.all(
+    enrolled.entry.tickets.map(async ({ election, credential }) => {
+      const { record } = orFail(await client.election(election))
+      const isOnRoll =
+        record.roll !== undefined && orFail(await client.voter(election, fromHex(credential)!)).isOnRoll
+      const isHeld = record.phase !== 'abandoned'
+      return { isOnRoll, isHeld, hasRoll: record.roll !== undefined, ...record.draft, reason: record.reason }
+    }),
+  )
+  const held = tickets.filter(({ isHeld }) => isHeld)
+  if (held.length === 0) throw abandoned(`the exchange of election ${uuid}`, tickets[0]?.reason)
+  const found = held.find(({ isOnRoll }) => isOnRoll)
+  if (found !== undefined)
+    return missing(
+      `but you are enrolled: your entry is on the roll of the exchange, which ends on ${localTime(found.closesAt)}. Look again after that`,
+    )
+  return held.some(({ hasRoll }) => !hasRoll)
+    ? missing(`the registrars make it after ${localTime(enrolled.closesAt)}; look again then`)
+    : new OfficeError(
+        'unknown-credential',
+        `your entry is missing on the rolls of all exchanges of election ${uuid}. ${complaint}`,
+      )
+}

@@ -1,0 +1,70 @@
+/** `psephos credentials exchange`: exchanges a letter's code for a new credential. Not even the office that printed the letter learns whose it is. */
+
+import { PsephosError } from '../../../client/index.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import { requireFree, writeNewFile } from '../../office/files.ts'
+import { localTime } from '../../office/local-time.ts'
+import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { tellCustody } from '../../office/records/custody.ts'
+import { oneLine } from '../../office/text.ts'
+import type { Answers, Context } from '../context.ts'
+import { readCredential } from '../credential.ts'
+import { requireOneStdin } from '../passphrase.ts'
+import { ballotFiles } from '../voting/ballot-files.ts'
+
+export interface ExchangeOptions extends NetworkOptions, Answers {
+  /** A file with the letter's code, or `-` for standard input. */
+  readonly letter: string
+  readonly out: string
+  readonly timeout: number
+  readonly keep?: string
+}
+
+export async function runExchange(uuid: string, options: ExchangeOptions, context: Context): Promise<void> {
+  const { letter, out, timeout, keep } = options
+  requireOneStdin(letter, options.passphraseFile)
+  await requireFree(out)
+  const code = await readCredential(letter, uuid, context)
+  const shelf = ballotFiles(keep)
+  await withNetwork(
+    options,
+    context,
+    async ({ client }) => {
+      context.progress('reading the exchange, and making your credential on this machine')
+      const prepared = orFail(await client.prepareExchange(uuid, code))
+      const { election, credential, closesAt, wasExchanged } = prepared
+      const { draft } = orFail(await client.election(election)).record
+      await tellCustody(client, election, context)
+      if (wasExchanged)
+        context.warn(
+          'this letter has been exchanged before. The last exchange counts, so only the new credential will be on the roll. If it was not you, tell the registrars',
+        )
+      await writeNewFile(out, `${credential}\n`, 0o600)
+      const { height } = await prepared
+        .cast(timeout * 1000, { onProgress: ({ step }) => step === 'sent' && context.progress('sent') })
+        .catch((error: unknown) => {
+          throw explained(error, out)
+        })
+      context.say(
+        `Your letter is exchanged (final at height ${height}). You no longer need it.`,
+        '',
+        `${out}  PRIVATE: your credential for ${oneLine(draft.name)}. You need it to vote. Keep it secret.`,
+        '',
+        `If you lose it, exchange the letter again until ${localTime(closesAt)}: the last exchange counts.`,
+        `Then, before the vote opens on ${localTime(draft.opensAt)}, check that you are on the roll:`,
+        `  psephos credentials check ${election} --credential ${out} ...`,
+      )
+      context.end({ ok: true, election, exchange: uuid, out, height, wasExchanged, closesAt })
+    },
+    { shelf },
+  )
+}
+
+function explained(error: unknown, out: string): unknown {
+  if (!(error instanceof PsephosError || error instanceof OfficeError)) return error
+  return new OfficeError(
+    error.code,
+    `${error.message}. ${out} has the credential of this try, and it is not known whether it will count: repeat the command with another --out, and vote with that file`,
+    error,
+  )
+}

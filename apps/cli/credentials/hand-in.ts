@@ -1,0 +1,101 @@
+/** What `credentials enrol --log-in` does about a hand-in that fails, and so that no credential is sent twice. */
+import { rename } from 'node:fs/promises'
+import { type HandedIn, registrarsIn } from '../../../client/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { count, oneLine } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+import { type EnrolmentFile, enrolmentPath, readEnrolmentFile, writeEnrolmentFile } from './enrolment-file.ts'
+import { reasonOfRefusal } from './refusals.ts'
+
+const NEXT = 'Repeat the command with all desks after --log-in: it logs in at the next one'
+
+export const IN_DOUBT =
+  'Enrol again with another --out, and another desk first after --log-in, or your entry may not count'
+
+/** Says what happened and what to do. `help` ends the message. */
+export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: string): OfficeError {
+  const [{ code, message } = { code: 'receipt-invalid', message: '' }] = refusals
+  const reason = reasonOfRefusal(code, message)
+  const stored = `${count(registrarsIn(receipts), 'desk')} of the ${needed} that are needed stored your entry`
+  const what = receipts.length === 0 ? reason : `only ${stored}, so it may not count: ${reason}`
+  return new OfficeError(code, `${what}. ${NEXT}${help}`)
+}
+
+/** Says in whose name the desks have stored the entry, and what to do if that is wrong. */
+export function sayEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Context): void {
+  const again =
+    'enrol again with another --out and another desk first after --log-in, and tell the registrars'
+  if (enrolledAs === 'unconfirmed')
+    warn(`too few desks have confirmed that the entry is in your name. To be sure, ${again}`)
+  else if (enrolledAs !== undefined)
+    say(
+      `Your entry is in the name of ${oneLine(enrolledAs.name)}. Number of votes: ${oneLine(enrolledAs.votes)}.`,
+      `If that is not you, another person may have your vote. Do not vote with this credential: ${again}.`,
+      '',
+    )
+}
+
+/** Says that the voter came back with a log-in for another credential. */
+export function otherLogIn(desk: string): OfficeError {
+  return new OfficeError(
+    'token-invalid',
+    `the log-in through ${desk} was not made for your credential, so nothing was sent. ` +
+      'Tell the registrars, and repeat the command with another desk first after --log-in',
+  )
+}
+
+/** Counts the hand-in as failed before it begins, so that a run that is stopped leaves no credential to send again. */
+export async function markAsSent(out: string, file: EnrolmentFile, desk: string): Promise<void> {
+  const stored = await readEnrolmentFile(out)
+  if (stored?.nonce !== file.nonce || stored.failedAt !== undefined || stored.receipts.length > 0)
+    throw new OfficeError(
+      'interrupted',
+      `another run of this command has used ${out}, so this one sent nothing`,
+    )
+  await writeEnrolmentFile(out, { ...file, failedAt: desk })
+}
+
+/** Ends a run whose credential was handed in by an earlier one. The file does not say in whose name. */
+export function sayHandedIn(out: string, file: EnrolmentFile, context: Context): void {
+  const { election, hidesWhoVotes, closesAt, receipts } = file
+  if (file.isInDoubt) context.warn(`a desk has refused your entry, so you may not be enrolled. ${IN_DOUBT}`)
+  context.say(
+    `The credential in ${out} was handed in before, and ${count(registrarsIn(receipts), 'desk')} stored it. ` +
+      'Nothing was sent now.',
+    'This run cannot tell in whose name. If the first run did not show your own name, or gave a warning, ' +
+      'another person may have your vote.',
+    'To enrol again, repeat the command with another --out, and another desk first after --log-in.',
+  )
+  const desks = receipts.map(({ desk }) => desk)
+  context.end({
+    ok: true,
+    election,
+    out,
+    receipts: enrolmentPath(out),
+    hidesWhoVotes,
+    closesAt,
+    desks,
+    refusals: [],
+  })
+}
+
+/**
+ * Makes room for a new credential, because a desk that has seen an entry could hand it in ahead of the voter and then
+ * replace it, and a desk that has seen a nonce could have an earlier token for it. The old credential stays on the
+ * disk: it may get on the roll.
+ */
+export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: Context): Promise<void> {
+  const aside = `${out}.unconfirmed-${nonce.slice(0, 8)}`
+  await rename(out, aside)
+  await rename(enrolmentPath(out), enrolmentPath(aside))
+  warn(
+    'the last try failed, so this one makes a new credential. ' +
+      `Keep the old one until you have found the new one on the roll: ${aside}`,
+  )
+}
+
+/** Orders the desks so that the one after `last` comes first. */
+export function desksAfter(desks: readonly string[], last: string | undefined): readonly string[] {
+  const next = last === undefined ? 0 : desks.indexOf(last) + 1
+  return [...desks.slice(next), ...desks.slice(0, next)]
+}

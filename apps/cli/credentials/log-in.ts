@@ -1,0 +1,311 @@
+/**
+ * `psephos credentials enrol --log-in DESK`: makes a credential, has the voter log in with a browser, and hands the entry in at all enrolment desks.
+ *
+ * The private credential is on the disk before anything leaves this machine. A log-in that was interrupted is repeated with the same command.
+ * A credential is handed in once: a desk that has seen it could hand it in ahead of the voter, and then replace it.
+ * Of two people with one nonce, the one with the earlier token gets on the roll. So a nonce goes to one desk only, and
+ * the others learn it after the second in which the token was made.
+ */
+
+import { setTimeout as wait } from 'node:timers/promises'
+import {
+  type Client,
+  type DeskNotice,
+  doubtsIn,
+  type HandedIn,
+  logInAddress,
+  PsephosError,
+  readDesk,
+  registrarsIn,
+  takeToken,
+} from '../../../client/index.ts'
+import { reasonOf, toHex } from '../../../core/base/index.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { requireFree, writeNewFile } from '../../office/files.ts'
+import { localTime } from '../../office/local-time.ts'
+import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { tellCustody } from '../../office/records/custody.ts'
+import { count, oneLine } from '../../office/text.ts'
+import { requireUuid } from '../../office/voters/credentials.ts'
+import { desktopOpener, openBrowser } from '../browser.ts'
+import type { Context } from '../context.ts'
+import {
+  type EnrolmentFile,
+  earlierEntry,
+  enrolmentPath,
+  readEnrolmentFile,
+  writeEnrolmentFile,
+} from './enrolment-file.ts'
+import {
+  desksAfter,
+  IN_DOUBT,
+  markAsSent,
+  otherLogIn,
+  sayEnrolledAs,
+  sayHandedIn,
+  setAside,
+  unconfirmed,
+} from './hand-in.ts'
+import { type LogInResult, logInResultIn, OTHER_NONCE, openWayBack, type WayBack } from './redirect-server.ts'
+import { AGAIN, OR_NEXT, reasonOfRefusal } from './refusals.ts'
+
+export interface LogInOptions extends NetworkOptions {
+  readonly election: string
+  /** Addresses of enrolment desks. The voter logs in at the first one that answers. */
+  readonly logIn: readonly string[]
+  readonly out: string
+  readonly port?: number
+  readonly open?: boolean
+}
+
+/** A desk that answers, and its address. */
+interface ChosenDesk {
+  readonly address: string
+  readonly notice: DeskNotice
+}
+
+/** Tokens have their times in whole seconds. After this pause, any new token is later than the voter's. */
+const TOKEN_SECOND_MS = 1100
+
+/** Maximum number of addresses taken from a notice. Thousands would use up the connections, and overfill the file. */
+const NAMED_DESKS_MAX = 64
+
+export async function enrolWithLogIn(options: LogInOptions, context: Context): Promise<void> {
+  const { election: uuid, out } = options
+  requireUuid(uuid)
+  const before = await readEnrolmentFile(out)
+  if (before === undefined) await requireFree(out)
+  else if (before.election !== uuid)
+    throw usageError(`${out} is your credential for election ${before.election}; give another --out`)
+  if (before !== undefined && before.receipts.length > 0 && before.failedAt === undefined)
+    return sayHandedIn(out, before, context)
+  await withNetwork(options, context, async (connection) => {
+    const { client } = connection
+    const logIn = desksAfter(options.logIn, before?.failedAt ?? before?.begunAt)
+    const desk = await chooseDesk({ ...options, logIn }, toHex(connection.trust.networkId), context)
+    const kept = before?.failedAt === undefined && before?.begunAt === desk.address ? before : undefined
+    if (before !== undefined && kept === undefined) await setAside(out, before, context)
+    const file = kept ?? (await prepare(client, options, desk, context))
+    if (kept !== undefined)
+      context.progress(`${out} has your credential already, so this log-in goes on with it`)
+    await tellCustody(client, uuid, context)
+    const handed = await logInAndHandIn(connection, file, desk, options, context)
+    const { receipts, refusals, hasMajority } = handed
+    const isSure = hasMajority && doubtsIn(handed, desk.address, options.logIn).length === 0
+    const outcome = hasMajority ? !isSure && { isInDoubt: true } : { failedAt: desk.address }
+    await writeEnrolmentFile(out, { ...file, receipts, ...outcome })
+    if (!hasMajority) throw unconfirmed(handed, contactText(desk.notice))
+    const advice = isSure ? 'Most desks have, which is enough' : IN_DOUBT
+    for (const { desk: address, message } of refusals)
+      context.warn(`desk ${address} has not stored your entry: ${message}. ${advice}`)
+    sayEnrolledAs(handed, context)
+    await sayWhatNow(client, { ...file, receipts }, isSure, options, context)
+    context.end({
+      ok: true,
+      election: uuid,
+      out,
+      receipts: enrolmentPath(out),
+      hidesWhoVotes: file.hidesWhoVotes,
+      closesAt: file.closesAt,
+      desks: receipts.map(({ desk: address }) => address),
+      refusals,
+      enrolledAs: handed.enrolledAs,
+    })
+  })
+}
+
+/** Finds the first desk that answers and is open for this election. */
+async function chooseDesk(
+  { logIn, election }: LogInOptions,
+  network: string,
+  { warn }: Context,
+): Promise<ChosenDesk> {
+  let failure: unknown
+  for (const address of logIn) {
+    try {
+      const notice = await readDesk(address, network)
+      if (notice.election !== election)
+        throw new OfficeError('other-election', `desk ${address} is for election ${notice.election}`)
+      requireOpen(notice)
+      return { address, notice }
+    } catch (error) {
+      // No failure at one desk may keep the voter from the others.
+      if (failure !== undefined) warn(reasonOf(failure))
+      failure = error
+    }
+  }
+  throw failure instanceof PsephosError ? new OfficeError(failure.code, failure.message) : failure
+}
+
+function requireOpen({ opensAt, closesAt, contact }: DeskNotice): void {
+  const now = Date.now()
+  if (now < opensAt)
+    throw new OfficeError('not-enrolling', `enrolment begins on ${localTime(opensAt)}; come back then`)
+  if (now > closesAt)
+    throw new OfficeError(
+      'not-enrolling',
+      `enrolment ended on ${localTime(closesAt)}. Ask how else you can vote${contact === undefined ? '' : `: ${contact}`}`,
+    )
+}
+
+/** Makes the credential and stores it, then what to hand in for it. */
+async function prepare(
+  client: Client,
+  { election, out }: LogInOptions,
+  { address, notice: { registrar, contact, closesAt } }: ChosenDesk,
+  { progress }: Context,
+): Promise<EnrolmentFile> {
+  progress('reading the election, and making your credential on this machine')
+  const made = orFail(await client.prepareLogIn(election, await earlierEntry(out, election)))
+  await writeNewFile(out, `${made.credential}\n`, 0o600)
+  const { nonce, hidesWhoVotes } = made
+  const file: EnrolmentFile = {
+    election,
+    hidesWhoVotes,
+    nonce,
+    entry: JSON.parse(made.entry) as EnrolmentFile['entry'],
+    registrar,
+    ...(contact !== undefined && { contact }),
+    closesAt,
+    begunAt: address,
+    receipts: [],
+  }
+  await writeEnrolmentFile(out, file)
+  return file
+}
+
+/** Has the voter log in, again if that helps, until there is a token, and hands the entry in once. */
+async function logInAndHandIn(
+  { client }: Connection,
+  file: EnrolmentFile,
+  { address, notice }: ChosenDesk,
+  options: LogInOptions,
+  context: Context,
+): Promise<HandedIn> {
+  const wayBack = await openWayBack(file.nonce, options.port)
+  try {
+    const door = logInAddress(address, file.nonce, wayBack.address, { isByReference: true })
+    await showDoor(door, notice, options, context)
+    for (;;) {
+      const result = await withToken(await nextLogIn(wayBack, options, context), address)
+      if ('refused' in result) {
+        if (result.refused === OTHER_NONCE) throw otherLogIn(address)
+        context.warn(`${reasonOfRefusal(result.refused)}. ${AGAIN}${options.logIn.length > 1 ? OR_NEXT : ''}`)
+        continue
+      }
+      context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'desk')}`)
+      const desks = [address, ...notice.desks.slice(0, NAMED_DESKS_MAX), ...options.logIn]
+      const entry = { entry: JSON.stringify(file.entry), token: result.token, desks }
+      await wait(TOKEN_SECOND_MS)
+      await markAsSent(options.out, file, address)
+      return orFail(await client.handIn(entry))
+    }
+  } finally {
+    wayBack.close()
+  }
+}
+
+/** Gets the token for a reference. If the desk no longer has it, the voter logs in again. */
+async function withToken(
+  result: LogInResult,
+  desk: string,
+): Promise<Exclude<LogInResult, { reference: string }>> {
+  if (!('reference' in result)) return result
+  return takeToken({ desk, ...result }).then(
+    (token) => ({ token }),
+    () => ({ refused: 'not-logged-in' }),
+  )
+}
+
+const contactText = ({ contact }: DeskNotice): string => (contact === undefined ? '' : `. Help: ${contact}`)
+
+async function showDoor(
+  door: string,
+  { provider, closesAt }: DeskNotice,
+  { open = false }: LogInOptions,
+  { progress }: Context,
+): Promise<void> {
+  const isShown = open && (await openBrowser(door))
+  progress(
+    isShown
+      ? `Log in with ${provider}: your browser shows the page. This is its address:`
+      : `Log in with ${provider}: open this address in a browser on this machine.`,
+  )
+  progress(`\n  ${door}\n`)
+  progress(`You can do that until ${localTime(closesAt)}. Ctrl-C stops; the same command goes on later.`)
+}
+
+/** Waits for the next log-in that ends. Without a browser on this machine, a person can paste the address at which the browser of another device ended. */
+async function nextLogIn(
+  wayBack: WayBack,
+  { out }: LogInOptions,
+  { signal, terminal }: Context,
+): Promise<LogInResult> {
+  const stop = signal()
+  const done = new AbortController()
+  const stopped = new Promise<never>((_, reject) => {
+    const fail = (): void =>
+      reject(
+        new OfficeError(
+          'interrupted',
+          `stopped before you had logged in. Your credential stays in ${out}; repeat the command to go on`,
+        ),
+      )
+    if (stop.aborted) fail()
+    stop.addEventListener('abort', fail, { once: true, signal: done.signal })
+  })
+  const hasBrowser = desktopOpener(process.platform, process.env) !== undefined
+  const pasted = async (): Promise<LogInResult> => {
+    for (
+      let text = PASTE;
+      ;
+      text = 'That is not the address of a finished log-in. Paste the whole address: '
+    ) {
+      const result = logInResultIn(await terminal!.ask(text, 'hidden', done.signal), wayBack.nonce)
+      if (result !== undefined) return result
+    }
+  }
+  try {
+    const ways = terminal === undefined || hasBrowser ? [wayBack.next()] : [wayBack.next(), pasted()]
+    return await Promise.race([stopped, ...ways])
+  } finally {
+    done.abort()
+  }
+}
+
+const PASTE = `This machine shows no browser. Open the address on another device and log in there. Its browser ends at a page that it cannot show, because that page is
+on this machine: copy the page's whole address, which begins with http://127.0.0.1, and paste it here (it stays hidden): `
+
+async function sayWhatNow(
+  client: Client,
+  { hidesWhoVotes, closesAt, receipts }: EnrolmentFile,
+  isSure: boolean,
+  { election: uuid, out }: LogInOptions,
+  context: Context,
+): Promise<void> {
+  const { draft } = orFail(await client.election(uuid)).record
+  const desks = registrarsIn(receipts)
+  if (2 * desks <= draft.registrars.length)
+    context.warn(
+      `the election has ${draft.registrars.length} registrars. ` +
+        'If more of them have published a desk, enrol again with another --out and all desks after --log-in: ' +
+        'one desk can conceal the others',
+    )
+  const state = isSure ? 'You have enrolled' : 'A desk has refused your entry, so you may not be enrolled'
+  context.say(
+    `${state} for ${oneLine(draft.name)}. ` +
+      `${desks === 1 ? 'One desk has' : `${desks} desks have`} stored your entry.`,
+    '',
+    `${out}  PRIVATE: your credential. You need it to vote. Keep it secret. It cannot be replaced after ${localTime(closesAt)}.`,
+    `${enrolmentPath(out)}  the receipts, in case you are missing on the roll`,
+    '',
+    hidesWhoVotes
+      ? 'The registrars cannot see whether you vote, only that you have enrolled: the trustees shuffle all credentials before they are on the roll.'
+      : 'The registrars can see whether you vote, but not what: they know which credential is yours.',
+    '',
+    `Until ${localTime(closesAt)} you can enrol again, for example if you lose the file. ` +
+      'The newest entry that most desks have counts.',
+    `Then, before the vote opens on ${localTime(draft.opensAt)}, check that you are on the roll:`,
+    `  psephos credentials check ${uuid} --credential ${out} ...`,
+  )
+}

@@ -1,0 +1,150 @@
+/**
+ * The way back from a log-in to a command: a small server on this machine, whose page gets a reference to the token in
+ * the fragment of its address, and hands it to the command. Browsers send fragments to no server, so no log has it.
+ */
+import { randomBytes } from 'node:crypto'
+import { createServer, type Server, type ServerResponse } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { guardHttp } from '../../../node/web/index.ts'
+import { OfficeError } from '../../office/error.ts'
+
+/**
+ * What a log-in ended with: the provider's token, a reference for which the desk gives it out, or the code of the
+ * desk's refusal.
+ */
+export type LogInResult =
+  | { readonly token: string }
+  | { readonly reference: string }
+  | { readonly refused: string }
+
+export interface WayBack {
+  /** Where the desk sends the voter's browser after the log-in. */
+  readonly address: string
+  /** The nonce of the device. Log-ins with another one are refused. */
+  readonly nonce: string
+  /** Resolves to the result of the next log-in that ends. */
+  next(): Promise<LogInResult>
+  close(): void
+}
+
+/** Characters of a token with many claims, and of its name. */
+const BODY_LENGTH_MAX = 32_768
+
+/** The refusal of a log-in that was made for another nonce than that of the device. */
+export const OTHER_NONCE = 'other-nonce'
+const FOREIGN: LogInResult = { refused: OTHER_NONCE }
+
+/** Reads the result from the fragment of an address, or from a whole address that a person pasted. */
+export function logInResultIn(text: string, nonce: string): LogInResult | undefined {
+  const [, name, value] = /#(log-in|log-in-reference|log-in-refused)=([\w.~+/=-]+)\s*$/.exec(text) ?? []
+  if (value === undefined) return undefined
+  if (name === 'log-in-refused') return { refused: value }
+  // A cheating desk can send the voter through an honest one with its own nonce. It must not get that log-in.
+  if (name === 'log-in') return nonceIn(value) === nonce ? { token: value } : FOREIGN
+  return value.startsWith(`${nonce}.`) ? { reference: value.slice(nonce.length + 1) } : FOREIGN
+}
+
+/** The nonce in an ID token (a JSON Web Token, RFC 7519). The desks check the signature. */
+function nonceIn(token: string): unknown {
+  try {
+    return JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString()).nonce
+  } catch {
+    return undefined
+  }
+}
+
+/** Opens the server for log-ins with this nonce; `port` 0 means any free one. */
+export async function openWayBack(nonce: string, port = 0): Promise<WayBack> {
+  // Other pages in the browser do not know the path, so they cannot hand in a log-in of somebody else.
+  const path = `/${randomBytes(16).toString('hex')}`
+  const results: LogInResult[] = []
+  let wake = (): void => {}
+  const server = createServer(async (request, response) => {
+    if (request.url !== path) return answer(response, 404, 'text/plain', 'Nothing is here.')
+    if (request.method !== 'POST') return answerWithPage(response)
+    let body = ''
+    try {
+      for await (const piece of request.setEncoding('utf8')) {
+        body += piece
+        if (body.length > BODY_LENGTH_MAX) break
+      }
+    } catch {
+      // The connection has ended.
+      return
+    }
+    const result = body.length > BODY_LENGTH_MAX ? undefined : logInResultIn(body, nonce)
+    if (result === undefined) return answer(response, 400, 'text/plain', 'This is no log-in.')
+    results.push(result)
+    answer(response, 200, 'text/plain', '')
+    wake()
+  })
+  guardHttp(server)
+  await listening(server, port)
+  return {
+    address: `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`,
+    nonce,
+    next: async () => {
+      while (results.length === 0)
+        await new Promise<void>((resolve) => {
+          wake = resolve
+        })
+      return results.shift()!
+    },
+    close: () => {
+      server.close()
+      server.closeAllConnections()
+    },
+  }
+}
+
+function listening(server: Server, port: number): Promise<void> {
+  return new Promise((resolve, reject) => {
+    server.once('error', (error) => {
+      reject(new OfficeError('port-taken', `port ${port} cannot be used: ${error.message}`, error))
+    })
+    server.listen(port, '127.0.0.1', resolve)
+  })
+}
+
+function answer(response: ServerResponse, status: number, type: string, text: string, policy = ''): void {
+  response.writeHead(status, {
+    'content-type': `${type}; charset=utf-8`,
+    'content-security-policy': `default-src 'none'; frame-ancestors 'none'; ${policy}`,
+    'cache-control': 'no-store',
+    'referrer-policy': 'no-referrer',
+  })
+  response.end(text)
+}
+
+function answerWithPage(response: ServerResponse): void {
+  const nonce = randomBytes(16).toString('base64')
+  const policy = `script-src 'nonce-${nonce}'; style-src 'nonce-${nonce}'; connect-src 'self'`
+  answer(response, 200, 'text/html', pageText(nonce), policy)
+}
+
+const pageText = (nonce: string): string => `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width">
+<title>Your log-in</title>
+<style nonce="${nonce}">body { font: 1.125rem/1.5 system-ui, sans-serif; max-width: 32rem; margin: 4rem auto; padding: 0 1rem; color-scheme: light dark }</style>
+<h1>Your log-in</h1>
+<p id="state" role="status">One moment…</p>
+<noscript><p>This page needs JavaScript. Or copy its whole address, and paste it where you started the command.</p></noscript>
+<script nonce="${nonce}">
+  const state = document.getElementById('state')
+  const { hash } = location
+  history.replaceState(null, '', location.pathname)
+  fetch(location.pathname, { method: 'POST', body: hash }).then(
+    ({ ok }) => {
+      state.textContent = ok
+        ? 'You can close this page. Go back to the command, which goes on by itself.'
+        : 'No log-in has arrived here. Begin again at the address that the command printed.'
+    },
+    () => {
+      state.textContent = 'The command has ended. Start it again: it goes on where it stopped.'
+    },
+  )
+</script>
+</html>
+`

@@ -1,0 +1,55 @@
+/** `psephos credentials enrol`: makes a credential that the voter hands in. With a log-in, `log-in.ts` does it. */
+import { createCredential, createEnrolment, enrolmentTexts } from '../../../core/election/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { usageError } from '../../office/error.ts'
+import { requireFree, writeNewFile } from '../../office/files.ts'
+import { requireUuid } from '../../office/voters/credentials.ts'
+import { enrolmentLine } from '../../office/voters/enrolments-file.ts'
+import { faultOfName } from '../../office/voters/names.ts'
+import type { Context } from '../context.ts'
+import type { LogInOptions } from './log-in.ts'
+
+export interface EnrolOptions extends Omit<LogInOptions, 'logIn'> {
+  /** The voter's name in the registrar's list. Without a log-in, it is needed. */
+  readonly name?: string
+  readonly logIn?: readonly string[]
+  /** A file for the public part, which is also printed. */
+  readonly entry?: string
+}
+
+/**
+ * Makes a credential. Its private part goes into a file that only its owner can read, before the public part is shown. The voter hands in only the public part, so
+ * no registrar can vote in the voter's place.
+ */
+export async function runEnrol(options: EnrolOptions, context: Context): Promise<void> {
+  const { election: uuid, out, entry, logIn } = options
+  if (logIn !== undefined) {
+    if (options.name !== undefined || entry !== undefined)
+      throw usageError('with --log-in, leave out --name and --entry: your log-in says who you are')
+    return (await import('./log-in.ts')).enrolWithLogIn({ ...options, logIn }, context)
+  }
+  requireUuid(uuid)
+  if (options.name === undefined)
+    throw usageError(
+      'give --log-in DESK if voters log in for this election, or --name NAME if you hand in your credential yourself',
+    )
+  const name = options.name.trim()
+  const fault = faultOfName(name)
+  if (fault !== undefined) throw usageError(`--name: ${fault}`)
+  if (entry !== undefined) await requireFree(entry)
+  const credential = createCredential(systemRandom)
+  const enrolment = createEnrolment(uuid, name, credential, systemRandom)
+  await writeNewFile(out, `${credential}\n`, 0o600)
+  const line = enrolmentLine(enrolment)
+  if (entry !== undefined) await writeNewFile(entry, `${line}\n`, 0o644)
+  context.say(
+    `${out}  PRIVATE: your credential for election ${uuid}. Keep it secret until the election is over.`,
+    '',
+    entry === undefined
+      ? 'Hand in this line, which is public:'
+      : `Hand in ${entry} or this line, which are both public:`,
+    '',
+    line,
+  )
+  context.end({ ok: true, election: uuid, ...enrolmentTexts(enrolment), out })
+}

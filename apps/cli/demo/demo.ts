@@ -1,0 +1,239 @@
+/** `psephos demo`: runs a whole election on its own daemons, from the keys to an audited result, and suggests what to try next. */
+import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join, relative, resolve } from 'node:path'
+import { proofsFileOf, recordFigures, thresholdText, verifyReceipt } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import type { AnyResult } from '../../../core/election/any/index.ts'
+import type { QuestionOutcome } from '../../../core/election/audit/index.ts'
+import { compareArchives } from '../../../core/election/index.ts'
+import { type ElectionRecord, resultOf } from '../../../core/ledger/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { writeProofs } from '../../office/audit/proofs.ts'
+import { checksTable, timedAudit } from '../../office/audit/timed-audit.ts'
+import { OfficeError, ofFile, orFail } from '../../office/error.ts'
+import { makePrivateDirectory, readBytesAs, writeNewFile } from '../../office/files.ts'
+import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
+import { withClient } from '../../office/network.ts'
+import { readStructured } from '../../office/reading/structured.ts'
+import { votesText } from '../../office/records/votes-text.ts'
+import type { Context } from '../context.ts'
+import { createTestnet } from '../founding/testnet.ts'
+import { startDaemons } from './daemons.ts'
+import { holdOpenElection } from './open.ts'
+import { holdInTime, prepareElection } from './prepare.ts'
+import {
+  DEFAULT_DEMO_ELECTION,
+  DEFAULT_OPEN_ELECTION,
+  type DemoElection,
+  readDemoElection,
+} from './questions.ts'
+import { awaitNetwork, insist, type Stage } from './stage.ts'
+import { awaitResult, castBallots, decryptersOf } from './story.ts'
+import { countInTheClear, createVoters, isSameResult, resultJson } from './voters.ts'
+
+export interface DemoOptions {
+  readonly validators: number
+  readonly voters: number
+  readonly election?: string
+  /** By default `OUT`. */
+  readonly out?: string
+  /** Whether people can vote in another election afterwards. */
+  readonly open?: boolean
+  /** How long they can vote. */
+  readonly minutes: number
+}
+
+const OUT = './psephos-demo'
+
+const ARCHIVE_NAME = 'election.bel'
+const RECEIPT_NAME = 'receipt.json'
+
+interface DemoOutcome {
+  readonly stage: Stage
+  readonly uuid: string
+  readonly ballots: number
+  readonly record: ElectionRecord
+  readonly result: AnyResult
+  readonly expected: AnyResult
+  readonly height: number
+  readonly archive: Uint8Array
+  readonly trustees: string
+  readonly faults: readonly string[]
+}
+
+export async function runDemo(options: DemoOptions, context: Context): Promise<void> {
+  const election = await electionOfFile(options.election)
+  await withDirectory(options, (directory) => runNetwork(options, { context, directory, election }))
+}
+
+/** Runs a network, its election and the audit; if the demo is open, also an election for people, until somebody stops it. */
+async function runNetwork(
+  { validators, voters, open = false, minutes, election: file }: DemoOptions,
+  surroundings: Pick<Stage, 'context' | 'directory' | 'election'>,
+): Promise<void> {
+  const { context, directory, election } = surroundings
+  const founding = { validators, registrars: 1, pages: open, name: 'psephos demo' }
+  const testnet = await createTestnet(join(directory, 'network'), founding)
+  const signal = context.signal()
+  const daemons = await startDaemons(testnet, context.self, (node, how) => {
+    // Ctrl+C at a terminal also reaches the daemons.
+    if (!signal.aborted) context.warn(`${node} ended (${how})`)
+  })
+  let outcome: DemoOutcome
+  try {
+    context.progress(`daemons: processes ${daemons.pids.join(', ')} started, logs in ${directory}`)
+    const trust = { genesis: testnet.genesis, networkId: testnet.networkId }
+    const peers = testnet.nodes.map(({ address }) => address)
+    outcome = await withClient(trust, peers, context, async (connection) => {
+      const stage = { ...surroundings, connection, testnet }
+      const random = createVoters(voters, election.questions, election.weights, systemRandom)
+      const outcome = await runElection({ ...stage, voters: random })
+      if (!open) return outcome
+      const summary = await conclude(outcome, context)
+      const next = file === undefined ? DEFAULT_OPEN_ELECTION : election
+      await holdOpenElection({ ...stage, election: next }, minutes, (open) =>
+        context.end({ ...summary, open }),
+      )
+      return outcome
+    })
+  } finally {
+    await daemons.stop()
+  }
+  if (open) return
+  const summary = await conclude(outcome, context)
+  suggest(outcome, context)
+  context.end(summary)
+}
+
+async function runElection(stage: Stage): Promise<DemoOutcome> {
+  const { connection, directory, voters, election } = stage
+  const slowness = await awaitNetwork(stage)
+  const { draft, voting } = await holdInTime(stage, { slowness }, async (draft) => {
+    const { election, issued } = await prepareElection(stage, draft.uuid)
+    return { draft, voting: await castBallots(stage, draft, election, issued) }
+  })
+  await writeNewFile(join(directory, RECEIPT_NAME), voting.receipt, 0o600)
+  await writeNewFile(join(directory, 'half-way.bel'), voting.halfWay, 0o644)
+  const read = await awaitResult(stage, draft)
+  const { record, height } = read
+  const { archive } = await insist(stage.context, async () =>
+    orFail(await connection.client.export(draft.uuid)),
+  )
+  await writeNewFile(join(directory, ARCHIVE_NAME), archive, 0o644)
+  await writeProofs(join(directory, ARCHIVE_NAME), proofsFileOf(record))
+  const expected = countInTheClear(election.questions, voters)
+  const result = resultOf(record) ?? []
+  const lost = compareArchives(voting.halfWay, archive)
+  const isComplete = record.ballots === voting.cast
+  const isExtended = lost.ok && lost.value.length === 0
+  const isProved = verifyReceipt(voting.receipt, connection.trust).ok
+  const faults = [
+    ...(isSameResult(result, expected) ? [] : ['the result differs from what the voters chose']),
+    ...(isComplete ? [] : [`${record.ballots} of ${voting.cast} ballots were final at closing`]),
+    ...(isExtended ? [] : ['the final archive does not extend the one taken half-way']),
+    ...(isProved ? [] : ['the receipt that a voter asked for is not valid']),
+  ]
+  const { ballots } = record
+  const trustees = `${thresholdText(read)} can decrypt; ${decryptersOf(read).join(', ')} did`
+  return { stage, uuid: draft.uuid, record, ballots, result, expected, height, archive, trustees, faults }
+}
+
+/** Audits the archive, prints the result, and returns what `--json` prints. Fails with `demo-failed` if anything is not as it must be. */
+async function conclude(outcome: DemoOutcome, context: Context): Promise<object> {
+  const { stage, uuid, result, expected } = outcome
+  const { election, voters, directory, testnet } = stage
+  context.progress('auditing the archive')
+  const proofs = proofsFileOf(outcome.record)
+  const audit = await timedAudit(outcome.archive, context, undefined, undefined, { proofs })
+  const hasSameResult = isSameResult(auditedResult(audit.report.outcomes), result)
+  const faults = [
+    ...outcome.faults,
+    ...(audit.report.ok ? [] : ['the archive fails the audit']),
+    ...(hasSameResult ? [] : ['the result in the archive differs from the one on the ledger']),
+  ]
+  const archive = join(directory, ARCHIVE_NAME)
+  const count = isSameResult(result, expected) ? 'is the same' : 'DIFFERS'
+  context.say(
+    `\n${election.name}\n\n${votesText(recordFigures(outcome.record))}`,
+    `\nThe audit of the archive:\n\n${checksTable(audit.report.checks)}`,
+    '',
+    `${voters.length} voters cast ${outcome.ballots} ballots; the last ballot of each counts. The count in the clear ${count}.`,
+    `The key: ${outcome.trustees}.`,
+    `The archive: ${here(archive)} (Belenios' format, ${audit.summary.ballotsPerSecond} ballots/s audited)`,
+  )
+  const summary = {
+    ok: faults.length === 0,
+    network: toHex(testnet.networkId),
+    election: uuid,
+    validators: testnet.nodes.length,
+    voters: voters.length,
+    ballots: outcome.ballots,
+    result: resultJson(result),
+    expected: resultJson(expected),
+    height: outcome.height,
+    archive,
+    audit: audit.summary,
+  }
+  if (faults.length === 0) return summary
+  context.end(summary)
+  throw new OfficeError('demo-failed', `${faults.join('; ')}; the logs and the archive are in ${directory}`)
+}
+
+function suggest({ uuid, stage }: DemoOutcome, context: Context): void {
+  const { directory, testnet } = stage
+  const home = here(testnet.nodes[0]?.home ?? '')
+  context.say(
+    '',
+    'What to try next:',
+    '  psephos demo --open     (vote in your browser, and watch the count)',
+    `  psephos audit ${here(join(directory, ARCHIVE_NAME))}`,
+    `  psephos receipt verify ${here(join(directory, RECEIPT_NAME))} --genesis ${here(testnet.genesisPath)}`,
+    `  psephos start --home ${home}     (and the other nodes, each in a terminal)`,
+    `  psephos election result ${uuid} --home ${home}`,
+    '  psephos testnet ./town     (a network for an election of your own)',
+  )
+}
+
+function here(path: string): string {
+  return relative(process.cwd(), path) || '.'
+}
+
+async function electionOfFile(path: string | undefined): Promise<DemoElection> {
+  return path === undefined
+    ? DEFAULT_DEMO_ELECTION
+    : ofFile(path, readDemoElection(await readBytesAs(path, DRAFT_BYTES_MAX, readStructured)))
+}
+
+/** Calls `use` with the demo's directory. An open demo without `--out` removes its files at the end, but keeps those of a failure for their logs. */
+async function withDirectory(
+  { open = false, out }: DemoOptions,
+  use: (directory: string) => Promise<void>,
+): Promise<void> {
+  if (!open || out !== undefined) return use(await freshDirectory(resolve(out ?? OUT)))
+  const directory = await mkdtemp(join(tmpdir(), 'psephos-demo-'))
+  const remove = (): Promise<void> => rm(directory, { recursive: true, force: true })
+  try {
+    await use(directory)
+  } catch (error) {
+    if (error instanceof OfficeError && error.code === 'interrupted') await remove()
+    throw error
+  }
+  await remove()
+}
+
+/** Returns the directory if it is empty, or else a new one inside it. */
+async function freshDirectory(out: string): Promise<string> {
+  await makePrivateDirectory(out)
+  if ((await readdir(out)).length === 0) return out
+  for (let i = 2; ; i++) {
+    const run = join(out, `run-${i}`)
+    await makePrivateDirectory(run)
+    if ((await readdir(run)).length === 0) return run
+  }
+}
+
+/** The votes that the audit found, in the form of {@link resultOf}. */
+function auditedResult(outcomes: readonly QuestionOutcome[]): AnyResult {
+  return outcomes.map((one) => (one.type === 'Lists' ? (one.votes ?? []).flat() : (one.votes ?? [])))
+}

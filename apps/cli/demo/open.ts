@@ -1,0 +1,116 @@
+/**
+ * The second election of `psephos demo --open`, in which the person at this machine votes. The nodes of the demo serve the web pages. An election closes only at
+ * its set time, so this one is short.
+ */
+import { once } from 'node:events'
+import { letterLink, recordFigures } from '../../../client/index.ts'
+import { createAnyBallot } from '../../../core/election/any/index.ts'
+import { type AnyElection, credentialSecret } from '../../../core/election/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import { votesText } from '../../office/records/votes-text.ts'
+import { count } from '../../office/text.ts'
+import { send } from '../../office/transact.ts'
+import type { IssuedCredential } from '../../office/voters/credentials.ts'
+import { openBrowser } from '../browser.ts'
+import { holdInTime, prepareElection } from './prepare.ts'
+import { awaitNetwork, insist, pause, STEP_TIMEOUT_S, type Stage } from './stage.ts'
+import { awaitResult } from './story.ts'
+import { createVoters } from './voters.ts'
+
+/** The first voters of the roll are the people at this machine. */
+const VISITORS = 5
+/** The other voters, whose ballots the demo casts, so that there is a count to watch. */
+const NEIGHBOURS = 20
+/** The part of the voting in which the neighbours vote. */
+const NEIGHBOURS_UNTIL = 0.6
+
+/** What `--json` says of the open election. */
+export interface OpenElection {
+  readonly election: string
+  readonly closesAt: string
+  /** Addresses that open the voters' page, each with another voting code. */
+  readonly voting: readonly string[]
+  /** The address of the page that shows the count. */
+  readonly results: string
+}
+
+/** Holds an election that is open for some minutes, and shows its result until somebody stops the demo. Calls `onOpen` when people can vote. */
+export async function holdOpenElection(
+  surroundings: Omit<Stage, 'voters'>,
+  minutes: number,
+  onOpen: (open: OpenElection) => void,
+): Promise<void> {
+  const { context, connection, testnet, election } = surroundings
+  const voters = createVoters(VISITORS + NEIGHBOURS, election.questions, election.weights, systemRandom)
+  const stage = { ...surroundings, voters }
+  const [page = ''] = testnet.nodes.flatMap(({ pages = [] }) => pages)
+  context.progress('another election, for you: people can vote in it with a browser')
+  const slowness = await awaitNetwork(stage)
+  const held = await holdInTime(stage, { slowness, openForMs: minutes * 60_000 }, async (draft) => {
+    const prepared = await prepareElection(stage, draft.uuid)
+    const waitMs = Math.max(0, draft.opensAt - Date.now()) + STEP_TIMEOUT_S * 1000
+    orFail(await connection.client.waitFor(draft.uuid, ({ phase }) => phase === 'open', waitMs))
+    return { draft, ...prepared }
+  })
+  const { uuid, closesAt } = held.draft
+  const voting = held.issued.slice(0, VISITORS).map(({ credential }) => letterLink(page, uuid, credential))
+  const results = `${page}results.html#${uuid}`
+  onOpen({ election: uuid, closesAt: new Date(closesAt).toISOString(), voting, results })
+  try {
+    await invite({ voting, results, closesAt, minutes }, stage)
+    const [{ record }] = await Promise.all([
+      awaitResult(stage, held.draft),
+      neighboursVote(stage, held.draft, held.election, held.issued),
+    ])
+    context.say(
+      `\n${election.name}\n\n${votesText(recordFigures(record))}`,
+      `\nThe same result, and its recount in your browser:\n\n  ${results}\n`,
+      'Ctrl+C ends the demo.',
+    )
+    const signal = context.signal()
+    if (!signal.aborted) await once(signal, 'abort')
+  } catch (error) {
+    if (!(error instanceof OfficeError && error.code === 'interrupted')) throw error
+  }
+}
+
+interface Invitation extends Pick<OpenElection, 'voting' | 'results'> {
+  readonly closesAt: number
+  readonly minutes: number
+}
+
+async function invite({ voting, results, closesAt, minutes }: Invitation, { context }: Stage): Promise<void> {
+  const [own = '', ...others] = voting
+  const time = new Date(closesAt).toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit' })
+  const hasOpened = !context.isJson && (await openBrowser(own))
+  context.say(
+    `\nVote in your browser until ${time}, for ${count(minutes, 'minute')}. ${hasOpened ? 'It opens this address' : 'Open this address'}, which has your voting code:`,
+    `\n  ${own}`,
+    '\nWatch it being counted:',
+    `\n  ${results}`,
+    `\nMore voting codes, to vote for others on this machine:\n`,
+    ...others.map((link) => `  ${link}`),
+    `\n${NEIGHBOURS} neighbours vote, too. The election ends at its set time. Ctrl+C ends the demo.\n`,
+  )
+}
+
+/** Casts the neighbours' ballots one after the other. An error only means that one of them does not vote. */
+async function neighboursVote(
+  { context, connection, voters }: Stage,
+  { uuid, closesAt }: ElectionDraft,
+  election: AnyElection,
+  issued: readonly IssuedCredential[],
+): Promise<void> {
+  const pauseMs = (NEIGHBOURS_UNTIL * (closesAt - Date.now())) / NEIGHBOURS
+  for (const [i, { choices }] of voters.entries()) {
+    if (i < VISITORS || Date.now() >= closesAt) continue
+    await pause(context, pauseMs)
+    const secret = credentialSecret(uuid, issued[i]?.credential ?? '')
+    const ballot = createAnyBallot(election, secret, choices[0], systemRandom)
+    await insist(context, () => send(connection, [{ kind: 'ballot', ballot }])).catch((error: unknown) => {
+      if (!context.signal().aborted) context.warn(`a neighbour could not vote: ${String(error)}`)
+    })
+  }
+}

@@ -1,0 +1,125 @@
+/**
+ * Plans the times of a demo. Opening and closing are fixed in the draft, so they are estimated beforehand from the cost of one ballot on this machine, with a
+ * margin. All validators share its cores, and each of them verifies every ballot.
+ */
+import { quorum } from '../../../consensus/index.ts'
+import type { Random } from '../../../core/crypto/index.ts'
+import { multiply, randomScalar } from '../../../core/crypto/index.ts'
+import { createAnyBallot, createAnyElection } from '../../../core/election/any/index.ts'
+import {
+  type AnyQuestion,
+  createCredential,
+  createTrusteeKey,
+  createUuid,
+  credentialSecret,
+  verifyAnyBallots,
+} from '../../../core/election/index.ts'
+import type { Choice } from './voters.ts'
+
+/** The cost of one ballot and of one multiplication in the group, in milliseconds of one core. */
+export interface BallotCost {
+  readonly createMs: number
+  readonly verifyMs: number
+  readonly multiplyMs: number
+  /** The factor by which other programs slow this machine down; 1 means not at all. */
+  readonly slowness: number
+}
+
+export interface DemoTimes {
+  readonly opensInMs: number
+  readonly openForMs: number
+}
+
+/** How long, and for how many ballots at least, the cost is measured. The first ballots also warm up the JIT compiler. */
+const SAMPLE_MS = 200
+const SAMPLE_BALLOTS = 4
+const SAMPLE_MULTIPLICATIONS = 8
+
+/** Measures the cost of a ballot, in a throw-away election with the same questions. */
+export function measureBallot(questions: readonly AnyQuestion[], choice: Choice, random: Random): BallotCost {
+  const uuid = createUuid(random)
+  const { publicKey } = createTrusteeKey(randomScalar(random), random)
+  const scalar = randomScalar(random)
+  const election = createAnyElection({ name: 'measure', description: '', publicKey, questions, uuid })
+  const begin = performance.now()
+  const cpuAtBegin = cpuMs()
+  const cost = { createMs: 0, verifyMs: 0, multiplyMs: 0 }
+  for (let i = 0; i < SAMPLE_BALLOTS || performance.now() - begin < SAMPLE_MS; i++) {
+    const start = cpuMs()
+    const ballot = createAnyBallot(election, credentialSecret(uuid, createCredential(random)), choice, random)
+    const created = cpuMs()
+    verifyAnyBallots(election, [ballot])
+    const verified = cpuMs()
+    for (let k = 0; k < SAMPLE_MULTIPLICATIONS; k++) multiply(publicKey, scalar)
+    cost.createMs = created - start
+    cost.verifyMs = verified - created
+    cost.multiplyMs = (cpuMs() - verified) / SAMPLE_MULTIPLICATIONS
+  }
+  return { ...cost, slowness: slownessOf(performance.now() - begin, cpuMs() - cpuAtBegin) }
+}
+
+/** The processor time of this process, without the pauses in which other programs ran. */
+function cpuMs(): number {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1000
+}
+
+/**
+ * Estimates the factor by which other programs slow down work that took `elapsedMs` and had a core for `withCoreMs`. A ratio below 1.25 counts as 1,
+ * because the demo's own daemons cause that much. Of a larger ratio, only half of the part above 1 counts, because much of an election is waiting. If an
+ * election is still not ready in time, the demo holds another one.
+ */
+export function slownessOf(elapsedMs: number, withCoreMs: number): number {
+  const ratio = elapsedMs / Math.max(1, withCoreMs)
+  return ratio < 1.25 ? 1 : (1 + ratio) / 2
+}
+
+/** The time for agreement, gossip and polling, even if there are only few ballots. */
+const BASE_MS = 5000
+/** The margin over the estimate, because the machine also does other work. */
+const SAFETY = 2.5
+/** Processor time of a daemon in one step of the key ceremony, without its multiplications: a few blocks. */
+const CEREMONY_STEP_MS = 150
+/** Multiplications for one dealing on each validator, without those for its points: signatures, and the shares that are opened. */
+const DEALING_MULTIPLICATIONS = 20
+/** The margin for dealings. It is smaller, because their multiplications are counted and not estimated. */
+const DEALING_SAFETY = 1.5
+/** The time to check one entry of the roll, on each validator. */
+const PREPARE_VOTER_MS = 3
+/** The time for the draft, and for everything else before the ceremony and the roll. */
+const DRAFT_MS = 1000
+
+export interface DemoSize {
+  readonly validators: number
+  readonly voters: number
+  readonly ballots: number
+  readonly cores: number
+}
+
+export function planTimes(size: DemoSize, cost: BallotCost): DemoTimes {
+  const { validators, voters, ballots, cores } = size
+  const { createMs, verifyMs } = cost
+  const roll = (validators * voters * PREPARE_VOTER_MS) / cores
+  const all = ballots * (createMs + validators * verifyMs)
+  const busy = Math.max(ballots * (createMs + verifyMs), all / Math.min(cores, validators + 1))
+  return {
+    opensInMs: Math.ceil(DRAFT_MS + ceremonyMs(size, cost) + SAFETY * roll),
+    openForMs: Math.ceil(BASE_MS + SAFETY * busy),
+  }
+}
+
+/**
+ * The time that a key ceremony needs before the opening so that no trustee is left out. Each step may take a third of the time that is left until the
+ * opening. Let each of the four steps take s, and the dealings w more. Then the third step has enough time if the total is at least 2s + 3(s + w), and the
+ * fourth, which opens the dealings, if it is at least 6s + 2w.
+ */
+export function ceremonyMs(
+  { validators, cores }: Pick<DemoSize, 'validators' | 'cores'>,
+  { multiplyMs }: Pick<BallotCost, 'multiplyMs'>,
+): number {
+  const atOnce = Math.min(cores, validators)
+  const points = 2 * validators + quorum(validators) + DEALING_MULTIPLICATIONS
+  const step = (SAFETY * validators * CEREMONY_STEP_MS) / atOnce
+  const dealings = (DEALING_SAFETY * validators ** 2 * points * multiplyMs) / atOnce
+  return 6 * step + 3 * dealings
+}

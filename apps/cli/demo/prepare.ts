@@ -1,0 +1,165 @@
+/** Prepares a demo's election: the draft, the key that the trustees make, and the roll that the registrar publishes. */
+import { availableParallelism } from 'node:os'
+import { join } from 'node:path'
+import { thresholdText } from '../../../client/index.ts'
+import { quorum } from '../../../consensus/index.ts'
+import { type AnyElection, createUuid, publicCredentialsJson } from '../../../core/election/index.ts'
+import type { Ceremony, ElectionDraft, ElectionRecord } from '../../../core/ledger/index.ts'
+import { electionOf, faultText, signTransaction } from '../../../core/ledger/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import { writeNewFile } from '../../office/files.ts'
+import { loadPartyKey } from '../../office/offices.ts'
+import { sendAndWait } from '../../office/transact.ts'
+import { type IssuedCredential, issueCredentials } from '../../office/voters/credentials.ts'
+import { publishRoll, readRoll, signRoll } from '../../office/voters/roll.ts'
+import { measureBallot, planTimes } from './plan.ts'
+import { insist, isOver, isPassing, STEP_TIMEOUT_S, type Stage, seconds } from './stage.ts'
+
+/** The largest factor by which a demo extends the times of an election before it gives up. */
+const PATIENCE_MAX = 64
+
+/** Factors by which an election gets more time than planned; they are multiplied. */
+export interface Allowance {
+  /** Above 1 if the network is slower than its heartbeat. */
+  readonly slowness: number
+  /** Above 1 if an earlier election was not ready in time. */
+  readonly patience: number
+  /** How long the election is open, whatever the factors are. By default, as long as casting the ballots takes. */
+  readonly openForMs?: number
+}
+
+/** Drafts an election and calls `hold` with it. If this machine is too busy for the times of the draft, drafts another one with twice the time. */
+export async function holdInTime<T>(
+  stage: Stage,
+  allowance: Omit<Allowance, 'patience'>,
+  hold: (draft: ElectionDraft) => Promise<T>,
+): Promise<T> {
+  const { client } = stage.connection
+  for (let patience = 1; ; patience *= 2) {
+    const draft = await draftElection(stage, { ...allowance, patience })
+    try {
+      return await hold(draft)
+    } catch (error) {
+      const { record } = await insist(stage.context, async () => orFail(await client.election(draft.uuid)))
+      const wasLate = isOver(record.phase) || Date.now() >= draft.closesAt || isPassing(error)
+      if (!wasLate || patience >= PATIENCE_MAX) throw error
+      const what = record.phase === 'abandoned' ? 'its key and roll were ready' : 'all ballots were final'
+      stage.context.warn(`the time ran out before ${what}; starting another election with twice the time`)
+    }
+  }
+}
+
+/** Drafts the election. Its times are planned from the cost of a ballot on this machine, and extended by the allowance. */
+async function draftElection(stage: Stage, allowance: Allowance): Promise<ElectionDraft> {
+  const { slowness, patience } = allowance
+  const { context, connection, testnet, election, voters } = stage
+  const cost = measureBallot(election.questions, voters[0]?.choices[0] ?? [], systemRandom)
+  const ballots = voters.reduce((sum, { choices }) => sum + choices.length, 0)
+  const cores = availableParallelism()
+  const times = planTimes({ validators: testnet.nodes.length, voters: voters.length, ballots, cores }, cost)
+  const { genesis, administratorKey } = testnet
+  const { party, privateKey } = await loadPartyKey(administratorKey, genesis.administrators, 'administrator')
+  const factor = patience * Math.max(slowness, cost.slowness)
+  const opensAt = Math.ceil(Date.now() + factor * times.opensInMs)
+  const openForMs = allowance.openForMs ?? Math.ceil(factor * times.openForMs)
+  const draft: ElectionDraft = {
+    uuid: createUuid(systemRandom),
+    name: election.name,
+    description: election.description,
+    questions: election.questions,
+    administratorName: party.name,
+    credentialAuthorityName: genesis.registrars[0]?.name ?? 'registrar',
+    registrars: genesis.registrars.map(({ publicKey }) => publicKey),
+    registrarThreshold: 1,
+    mandatoryTrustees: [],
+    trustees: genesis.trustees,
+    trusteeThreshold: quorum(genesis.trustees.length),
+    opensAt,
+    closesAt: opensAt + openForMs,
+  }
+  const body = { kind: 'draft', draft, administrator: party.publicKey } as const
+  const transaction = signTransaction(connection.trust.networkId, body, privateKey)
+  await insist(context, () => sendAndWait(connection, draft.uuid, [transaction], () => true, STEP_TIMEOUT_S))
+  context.progress(
+    `draft: election ${draft.uuid} opens in ${seconds(opensAt - Date.now())} s for ${seconds(openForMs)} s (a ballot takes ${cost.createMs.toFixed(0)} ms to make, ${cost.verifyMs.toFixed(0)} ms to verify)`,
+  )
+  return draft
+}
+
+/** Publishes the roll while the trustees make the key, and waits for both. Then the election is frozen. */
+export async function prepareElection(
+  stage: Stage,
+  uuid: string,
+): Promise<{ readonly election: AnyElection; readonly issued: readonly IssuedCredential[] }> {
+  const [issued] = await Promise.all([publishVoters(stage, uuid), awaitKey(stage, uuid)])
+  const isFrozen = ({ electionHash }: ElectionRecord): boolean => electionHash !== undefined
+  const { client } = stage.connection
+  const frozen = orFail(await client.waitFor(uuid, isFrozen, STEP_TIMEOUT_S * 1000))
+  const election = electionOf(frozen.record)
+  if (election === undefined) throw new OfficeError('untrusted-answer', 'a frozen election without its key')
+  return { election, issued }
+}
+
+async function publishVoters(stage: Stage, uuid: string): Promise<readonly IssuedCredential[]> {
+  const { context, connection, testnet, voters, directory } = stage
+  const voterList = voters.map(({ weight }, i) => ({ name: `voter-${i + 1}`, weight }))
+  const issued = issueCredentials(uuid, voterList)
+  const rollPath = join(directory, `roll-${uuid}.json`)
+  const entries = issued.map(({ entry }) => entry)
+  await writeNewFile(rollPath, publicCredentialsJson(entries, stage.election.weights !== undefined), 0o644)
+  const roll = await readRoll(rollPath)
+  const [keyPath = ''] = testnet.registrarKeys
+  const { party, privateKey } = await loadPartyKey(keyPath, testnet.genesis.registrars, 'registrar')
+  const registrar = { publicKey: party.publicKey, privateKey }
+  await publishRoll(connection, uuid, roll, registrar, STEP_TIMEOUT_S, () => {})
+  await signRoll(connection, uuid, roll, registrar, STEP_TIMEOUT_S)
+  context.progress(`roll: ${voters.length} credentials published and signed`)
+  return issued
+}
+
+async function awaitKey({ context, connection }: Stage, uuid: string): Promise<void> {
+  let tell: ((ceremony: Ceremony) => void) | undefined
+  const isDone = ({ draft }: ElectionRecord, ceremony: Ceremony): boolean => {
+    tell ??= ceremonyWatcher(
+      (line) => context.progress(line),
+      (fault) => faultText(draft, fault),
+    )
+    tell(ceremony)
+    return ceremony.step === 'done'
+  }
+  const read = orFail(await connection.client.waitFor(uuid, isDone, STEP_TIMEOUT_S * 1000))
+  context.progress(`ceremony: the key is made; ${thresholdText(read)} can decrypt`)
+}
+
+/** What the members publish, in the order of the steps. */
+const PARTS = [
+  ['certificate', 'certificates'],
+  ['commitment', 'commitments'],
+  ['dealing', 'dealings'],
+  ['key', 'key shares'],
+] as const
+
+/** Returns a function that reports what is new at each call: how many members have published each part, and which trustees are left out. */
+export function ceremonyWatcher(
+  onProgress: (line: string) => void,
+  textOf: (fault: Ceremony['faults'][number]) => string,
+): (ceremony: Ceremony) => void {
+  let attempt = 0
+  let told: Record<string, number> = {}
+  let faults = 0
+  return (ceremony) => {
+    const { members } = ceremony
+    for (const fault of ceremony.faults.slice(faults))
+      onProgress(`ceremony: ${textOf(fault)}, and is left out`)
+    faults = ceremony.faults.length
+    if (ceremony.attempt !== attempt) told = {}
+    attempt = ceremony.attempt
+    for (const [part, name] of PARTS) {
+      const count = members.filter((member) => member[part] !== undefined).length
+      if (count === 0 || count === told[part]) continue
+      told[part] = count
+      onProgress(`ceremony: attempt ${attempt}, ${count} of ${members.length} ${name}`)
+    }
+  }
+}

@@ -1,0 +1,78 @@
+/** The questions of a demo: the default one, or those from the file of `--election`. */
+import * as z from 'zod'
+import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
+import { readQuestions } from '../../office/drafts/questions.ts'
+
+export interface DemoElection {
+  readonly name: string
+  readonly description: string
+  readonly questions: readonly AnyQuestion[]
+  /** The weights of the voters, repeated if there are more voters. Undefined for a roll without weights. */
+  readonly weights?: readonly bigint[]
+}
+
+export const DEFAULT_DEMO_ELECTION: DemoElection = {
+  name: 'The tree on the market square',
+  description: 'Which tree shall be planted on the market square?',
+  questions: [
+    {
+      question: 'Which tree shall we plant?',
+      answers: ['Lime', 'Plane', 'Walnut'],
+      blank: true,
+      min: 1,
+      max: 1,
+    },
+  ],
+}
+
+/** The election in which the visitors of an open demo vote. */
+export const DEFAULT_OPEN_ELECTION: DemoElection = {
+  name: 'The market square',
+  description: 'The lime tree is planted. What comes next?',
+  questions: [
+    {
+      question: 'Where shall the benches stand?',
+      answers: ['Under the tree', 'Around the fountain', 'In front of the town hall'],
+      blank: true,
+      min: 1,
+      max: 1,
+    },
+    {
+      question: 'What else does the square need?',
+      answers: ['Bicycle stands', 'A playground', 'Lights', 'A drinking fountain'],
+      blank: false,
+      min: 0,
+      max: 2,
+    },
+  ],
+}
+
+const WEIGHTS_IN_TURN: readonly bigint[] = [1n, 2n, 3n]
+
+const FILE = z.strictObject({
+  name: z.string().min(1).default(DEFAULT_DEMO_ELECTION.name),
+  description: z.string().default(''),
+  questions: z.array(z.unknown()),
+  weights: z.union([z.boolean(), z.array(z.int().min(1)).min(1)]).default(false),
+})
+
+/** Parses the JSON value of a file: a list of questions, or an object that has one. */
+export function readDemoElection(json: unknown): Result<DemoElection, Refusal<'election-invalid'>> {
+  const parsed = FILE.safeParse(Array.isArray(json) ? { questions: json } : json)
+  if (!parsed.success) {
+    const issue = parsed.error.issues[0]
+    const place = issue?.path.join('.') ?? ''
+    return refuse('election-invalid', `${place === '' ? '' : `"${place}": `}${issue?.message ?? 'malformed'}`)
+  }
+  const { name, description, weights } = parsed.data
+  const questions = readQuestions(parsed.data.questions)
+  if (!questions.ok) return refuse('election-invalid', questions.error.detail)
+  if (weights !== false && questions.value.some(isNumbers))
+    return refuse(
+      'election-invalid',
+      'with rankings or grades, every voter has one vote: leave out the weights',
+    )
+  const list = weights === true ? WEIGHTS_IN_TURN : weights === false ? undefined : weights.map(BigInt)
+  return ok({ name, description, questions: questions.value, ...(list && { weights: list }) })
+}

@@ -1,0 +1,107 @@
+/** What the steps of a demo share: their surroundings, timeouts and retries, and the pace of the network. */
+import { setTimeout as wait } from 'node:timers/promises'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { decodeStatus } from '../../../network/index.ts'
+import { interrupted, OfficeError } from '../../office/error.ts'
+import type { Connection } from '../../office/network.ts'
+import type { Context } from '../context.ts'
+import type { Testnet } from '../founding/testnet.ts'
+import type { DemoElection } from './questions.ts'
+import type { DemoVoter } from './voters.ts'
+
+export interface Stage {
+  readonly context: Context
+  readonly connection: Connection
+  readonly testnet: Testnet
+  readonly directory: string
+  readonly election: DemoElection
+  readonly voters: readonly DemoVoter[]
+}
+
+/** How long a step may take before the demo gives up. Each takes seconds on a quiet machine, and minutes on a busy one. */
+export const STEP_TIMEOUT_S = 600
+const AGAIN_MS = 500
+/** Errors that a busy machine causes, because an answer comes late or not at all. */
+const PASSING: ReadonlySet<string> = new Set(['no-peer', 'untrusted-answer', 'not-final-in-time', 'busy'])
+
+export function isPassing(error: unknown): boolean {
+  return error instanceof OfficeError && PASSING.has(error.code)
+}
+
+export function isOver(phase: ElectionRecord['phase']): boolean {
+  return phase === 'sorting' || phase === 'decrypting' || phase === 'tallied' || phase === 'abandoned'
+}
+
+/** Repeats an action until the peers answer in time, or until the time for a step is over. */
+export async function insist<T>(context: Context, act: () => Promise<T>): Promise<T> {
+  const deadline = performance.now() + STEP_TIMEOUT_S * 1000
+  for (;;) {
+    try {
+      return await act()
+    } catch (error) {
+      if (!isPassing(error) || performance.now() > deadline) throw error
+    }
+    await pause(context, AGAIN_MS)
+  }
+}
+
+export async function pause(context: Context, ms: number): Promise<void> {
+  await wait(ms, undefined, { signal: context.signal() }).catch(interrupted)
+}
+
+export function seconds(ms: number): string {
+  return Math.max(0, ms / 1000).toFixed(0)
+}
+
+/** Blocks over which the pace is measured, and the largest slowness that is taken into account. */
+const PACE_BLOCKS = 2
+const SLOWNESS_MAX = 10
+const HEIGHT_INTERVAL_MS = 100
+
+/** Resolves when every daemon has finalised a block, to how many times slower than its heartbeat the network is: 1 or more. */
+export async function awaitNetwork(
+  stage: Pick<Stage, 'context' | 'connection' | 'testnet'>,
+): Promise<number> {
+  const { context, testnet } = stage
+  const [first, ...others] = testnet.nodes
+  if (first === undefined) return 1
+  // Measure from the start of one height to the start of a later one. An idle network makes a block at each heartbeat.
+  const height = await reachHeight(stage, first, (await reachHeight(stage, first, 0)) + 1)
+  const start = performance.now()
+  const reached = await reachHeight(stage, first, height + PACE_BLOCKS)
+  const expected = (reached - height) * testnet.genesis.parameters.heartbeatMs
+  const slowness = Math.min(SLOWNESS_MAX, Math.max(1, (performance.now() - start) / expected))
+  for (const node of others) await reachHeight(stage, node, 1)
+  context.progress(
+    `network: ${others.length === 0 ? '1 validator finalises' : `${testnet.nodes.length} validators finalise`} blocks${slowness < 1.5 ? '' : `, ${slowness.toFixed(1)} times slower than they should`}`,
+  )
+  return slowness
+}
+
+async function reachHeight(
+  { context, connection }: Pick<Stage, 'context' | 'connection'>,
+  { name, address }: Testnet['nodes'][number],
+  height: number,
+): Promise<number> {
+  const deadline = performance.now() + STEP_TIMEOUT_S * 1000
+  for (;;) {
+    const reached = await heightOf(connection, address)
+    if (reached >= height) return reached
+    if (performance.now() > deadline)
+      throw new OfficeError('daemon-failed', `${name} finalised nothing in ${STEP_TIMEOUT_S} s; see its log`)
+    await pause(context, HEIGHT_INTERVAL_MS)
+  }
+}
+
+async function heightOf({ transport }: Connection, address: string): Promise<number> {
+  try {
+    const peer = await transport.dial(address)
+    for await (const chunk of transport.request(peer, 'status', new Uint8Array(0))) {
+      const status = decodeStatus(chunk)
+      if (status.ok) return status.value.height
+    }
+  } catch {
+    // The daemon is still starting.
+  }
+  return 0
+}

@@ -1,0 +1,134 @@
+/**
+ * The course of a demo's election from its opening to its result. It only uses what a real election uses: signed transactions, certified
+ * reads, and exports that must end in the certified board.
+ */
+import { type CertifiedElection, trusteeViews } from '../../../client/index.ts'
+import { createAnyBallot } from '../../../core/election/any/index.ts'
+import { type AnyBallot, type AnyElection, credentialSecret } from '../../../core/election/index.ts'
+import type { ElectionDraft, ElectionRecord } from '../../../core/ledger/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import { send } from '../../office/transact.ts'
+import type { IssuedCredential } from '../../office/voters/credentials.ts'
+import { insist, isOver, pause, STEP_TIMEOUT_S, type Stage, seconds } from './stage.ts'
+
+export interface Voting {
+  readonly cast: number
+  readonly receipt: string
+  /** The archive at the time when every voter had voted once. */
+  readonly halfWay: Uint8Array
+}
+
+/** Ballots in one submission, which the peers verify before they answer. */
+const BALLOTS_AT_ONCE = 8
+const LOOK_INTERVAL_MS = 500
+
+/** Casts the ballots: every voter votes once, one of them with a receipt, and some vote again. Fails if the election closes before all ballots are final. */
+export async function castBallots(
+  stage: Stage,
+  draft: ElectionDraft,
+  election: AnyElection,
+  issued: readonly IssuedCredential[],
+): Promise<Voting> {
+  const { context, connection, voters } = stage
+  const { client } = connection
+  const { uuid } = draft
+  const total = voters.reduce((sum, { choices }) => sum + choices.length, 0)
+  // The last voter votes as people do, with a receipt. The ballots of the others are prepared beforehand and submitted together.
+  const last = voters.length - 1
+  const first = await prepareBallots(stage, election, issued, 0, last)
+  const again = await prepareBallots(stage, election, issued, 1, voters.length)
+  const isOpen = ({ phase }: ElectionRecord): boolean => phase === 'open' || isOver(phase)
+  const openingMs = Math.max(0, draft.opensAt - Date.now()) + STEP_TIMEOUT_S * 1000
+  orFail(await client.waitFor(uuid, isOpen, openingMs))
+  context.progress('open: ballots are accepted')
+  await handIn(stage, draft, first, { before: 0, total })
+  const choice = voters[last]?.choices[0] ?? []
+  const prepared = await insist(context, async () =>
+    orFail(await client.prepare(uuid, issued[last]?.credential ?? '', choice)),
+  )
+  const { receipt } = await insist(context, async () => {
+    const leftMs = draft.closesAt - Date.now()
+    if (leftMs <= 0) throw new OfficeError('not-open', 'the election closed before a ballot was final')
+    return orFail(await prepared.cast(leftMs))
+  })
+  context.progress(`ballots: ${first.length + 1} of ${total} final; one voter has a receipt`)
+  const { archive } = await insist(context, async () => orFail(await client.export(uuid)))
+  await handIn(stage, draft, again, { before: first.length + 1, total })
+  return { cast: total, halfWay: archive, receipt }
+}
+
+export async function awaitResult(stage: Stage, draft: ElectionDraft): Promise<CertifiedElection> {
+  const { context, connection } = stage
+  const leftMs = Math.max(0, draft.closesAt - Date.now())
+  context.progress(`closing in ${seconds(leftMs)} s`)
+  const isClosed = ({ phase }: ElectionRecord): boolean => phase === 'decrypting' || phase === 'tallied'
+  const closed = orFail(await connection.client.waitFor(draft.uuid, isClosed, leftMs + STEP_TIMEOUT_S * 1000))
+  const isMixed = closed.record.mixing !== undefined
+  context.progress(
+    `tally: closed with ${closed.record.ballots} ballots, the trustees ${isMixed ? 'shuffle and decrypt them' : 'decrypt the sum'}`,
+  )
+  const isTallied = ({ phase }: ElectionRecord): boolean => phase === 'tallied'
+  const tallied = orFail(await connection.client.waitFor(draft.uuid, isTallied, STEP_TIMEOUT_S * 1000))
+  if (isMixed) context.progress(`tally: shuffled by ${shufflersOf(tallied).join(', ')}`)
+  context.progress(`tally: decrypted by ${decryptersOf(tallied).join(', ')}`)
+  return tallied
+}
+
+export function decryptersOf(read: CertifiedElection): readonly string[] {
+  return trusteeViews(read).flatMap(({ name, hasDecrypted }) => (hasDecrypted ? [name] : []))
+}
+
+function shufflersOf(read: CertifiedElection): readonly string[] {
+  const { shuffles = [] } = read.record.mixing ?? {}
+  const views = trusteeViews(read)
+  return shuffles.map((shuffle) => views.find(({ owner }) => owner === shuffle.owner)?.name ?? '')
+}
+
+/** Makes ballots from the first (0) or second (1) choices of the voters before `upTo`. */
+async function prepareBallots(
+  { context, voters }: Stage,
+  election: AnyElection,
+  issued: readonly IssuedCredential[],
+  round: 0 | 1,
+  upTo: number,
+): Promise<readonly AnyBallot[]> {
+  const ballots: AnyBallot[] = []
+  for (const [i, { choices }] of voters.slice(0, upTo).entries()) {
+    const choice = choices[round]
+    if (choice === undefined) continue
+    const secret = credentialSecret(election.uuid, issued[i]?.credential ?? '')
+    ballots.push(createAnyBallot(election, secret, choice, systemRandom))
+    await pause(context, 0)
+  }
+  return ballots
+}
+
+async function handIn(
+  { context, connection }: Stage,
+  draft: ElectionDraft,
+  ballots: readonly AnyBallot[],
+  { before, total }: { readonly before: number; readonly total: number },
+): Promise<void> {
+  const { client } = connection
+  let told = before
+  const look = async (): Promise<ElectionRecord> => {
+    const { record } = await insist(context, async () => orFail(await client.election(draft.uuid)))
+    if (record.ballots > told) context.progress(`ballots: ${record.ballots} of ${total} final`)
+    told = Math.max(told, record.ballots)
+    return record
+  }
+  for (let from = 0; from < ballots.length; from += BALLOTS_AT_ONCE) {
+    const batch = ballots.slice(from, from + BALLOTS_AT_ONCE)
+    const transactions = batch.map((ballot) => ({ kind: 'ballot', ballot }) as const)
+    await insist(context, () => send(connection, transactions))
+    await look()
+  }
+  for (;;) {
+    const { phase, ballots: final } = await look()
+    if (final >= before + ballots.length) return
+    if (isOver(phase))
+      throw new OfficeError('not-open', `the election closed with ${final} of ${total} ballots final`)
+    await pause(context, LOOK_INTERVAL_MS)
+  }
+}

@@ -1,0 +1,127 @@
+/** The voters of a demo: their choices, who votes twice, and the expected result. */
+import { compareBytes } from '../../../core/base/index.ts'
+import type { Random } from '../../../core/crypto/index.ts'
+import {
+  type AnyResult,
+  type ListsQuestion,
+  type NumbersQuestion,
+  statedMethod,
+} from '../../../core/election/any/index.ts'
+import {
+  type AnyQuestion,
+  choiceCount,
+  isLists,
+  isNumbers,
+  type Question,
+} from '../../../core/election/index.ts'
+import { toInteger, toJson } from '../../office/text.ts'
+
+/** For each question, a 0 or 1 for each answer, or a rank, grade or number of points. */
+export type Choice = readonly (readonly number[])[]
+
+export interface DemoVoter {
+  readonly weight: bigint
+  /** One choice, or two. The second replaces the first. */
+  readonly choices: readonly [Choice] | readonly [Choice, Choice]
+}
+
+/** One in this many voters votes twice. */
+const TWICE_EVERY = 5
+/** One in this many answers is blank, if blank is allowed. */
+const BLANK_ONE_IN = 8
+
+/** Creates voters with random choices. The first one votes twice, and then every fifth. */
+export function createVoters(
+  count: number,
+  questions: readonly AnyQuestion[],
+  weights: readonly bigint[] | undefined,
+  random: Random,
+): readonly DemoVoter[] {
+  return Array.from({ length: count }, (_, i): DemoVoter => {
+    const weight = weights?.[i % weights.length] ?? 1n
+    const first = randomChoice(questions, random)
+    return { weight, choices: i % TWICE_EVERY === 0 ? [first, randomChoice(questions, random)] : [first] }
+  })
+}
+
+/** Computes the result that the election must have: each voter's last choice, multiplied by the weight. Rankings and grades stand there one by one. */
+export function countInTheClear(questions: readonly AnyQuestion[], voters: readonly DemoVoter[]): AnyResult {
+  return questions.map((question, q) => {
+    const last = voters.map(({ choices }) => choices.at(-1)?.[q] ?? [])
+    if (isNumbers(question)) return last
+    return Array.from({ length: choiceCount(question) }, (_, c) =>
+      last.reduce((sum, row, i) => sum + voters[i]!.weight * BigInt(row[c] ?? 0), 0n),
+    )
+  })
+}
+
+/** Whether two results are the same. The order of rankings and grades says nothing. */
+export function isSameResult(a: AnyResult, b: AnyResult): boolean {
+  return toJson(resultJson(a)) === toJson(resultJson(b))
+}
+
+/** The votes for each choice, and the rankings and grades of the ballots in ascending order. */
+export function resultJson(result: AnyResult): readonly (readonly unknown[])[] {
+  return result.map((row) => {
+    const counts = row.filter((votes) => typeof votes === 'bigint').map(toInteger)
+    const numbers = row.filter((votes) => typeof votes !== 'bigint')
+    return [...counts, ...numbers.toSorted((a, b) => compareBytes(Uint8Array.from(a), Uint8Array.from(b)))]
+  })
+}
+
+export function randomChoice(questions: readonly AnyQuestion[], random: Random): Choice {
+  return questions.map((question) => {
+    if (isLists(question)) return randomList(question, random)
+    return isNumbers(question) ? randomNumbers(question, random) : randomAnswers(question, random)
+  })
+}
+
+function randomAnswers({ answers, blank, min, max }: Question, random: Random): readonly number[] {
+  const votesBlank = blank && below(BLANK_ONE_IN, random) === 0
+  const chosen = votesBlank
+    ? new Set<number>()
+    : subset(answers.length, min + below(max - min + 1, random), random)
+  const row = answers.map((_, i) => (chosen.has(i) ? 1 : 0))
+  return blank ? [votesBlank ? 1 : 0, ...row] : row
+}
+
+/** One list, and some of its candidates. */
+function randomList({ answers }: ListsQuestion, random: Random): readonly number[] {
+  const chosen = below(answers.length, random)
+  return answers.flatMap(([, ...candidates], i) => {
+    if (i !== chosen) return [0, ...candidates.map(() => 0)]
+    const some = subset(candidates.length, 1 + below(candidates.length, random), random)
+    return [1, ...candidates.map((_, k) => (some.has(k) ? 1 : 0))]
+  })
+}
+
+/** Grades or points for all answers, or a ranking of some of them. */
+function randomNumbers(question: NumbersQuestion, random: Random): readonly number[] {
+  const { answers } = question
+  const { method, settings } = statedMethod(question) ?? {}
+  if (settings?.grades !== undefined) {
+    const { grades } = settings
+    return answers.map(() => 1 + below(grades, random))
+  }
+  if (method === 'score' || method === 'approval') {
+    const most = settings?.most ?? 1
+    return answers.map(() => below(most + 1, random))
+  }
+  const ranked = [...subset(answers.length, 1 + below(answers.length, random), random)]
+  return answers.map((_, i) => ranked.indexOf(i) + 1)
+}
+
+function subset(size: number, count: number, random: Random): ReadonlySet<number> {
+  const chosen = new Set<number>()
+  while (chosen.size < count) chosen.add(below(size, random))
+  return chosen
+}
+
+/** Draws a uniform number from 0 to limit-1. Values from the last multiple of `limit` on are drawn again, which is rare because `limit` is far below 2^32. */
+function below(limit: number, random: Random): number {
+  const end = 2 ** 32 - (2 ** 32 % limit)
+  for (;;) {
+    const value = new DataView(random(4).buffer).getUint32(0)
+    if (value < end) return value % limit
+  }
+}

@@ -1,0 +1,115 @@
+/** `psephos election draft` and `paper`: the acts of administrators and registrars. */
+import { agreedTotals, allTrustees } from '../../../core/ledger/index.ts'
+import { type DraftOptions, draftFromFile } from '../../office/drafts/draft.ts'
+import { type ListedExchange, listedExchanges } from '../../office/exchange/view.ts'
+import { clockTime, localTime } from '../../office/local-time.ts'
+import type { OfficeOptions } from '../../office/offices.ts'
+import { statePaperCount } from '../../office/records/paper-count.ts'
+import { fateText, paperText, paperView } from '../../office/records/paper-text.ts'
+import { isoTime, oneLine, table } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+
+export async function runDraft(file: string, options: DraftOptions, context: Context): Promise<void> {
+  const drafted = await draftFromFile(file, options, context)
+  if (drafted === undefined) {
+    context.say('Nothing was drafted, because of --dry-run.')
+    return context.end({ ok: true, done: false })
+  }
+  const { draft, height, poll, weights, exchanges } = drafted
+  const times = { opensAt: isoTime(draft.opensAt), closesAt: isoTime(draft.closesAt) }
+  if (poll !== undefined) {
+    const { id } = poll
+    const hasExchange = poll.electorates.some((one) => one.exchanges !== undefined)
+    const electorates = poll.electorates.map(({ exchanges: own, ...one }) => ({
+      ...one,
+      ...(own && { exchanges: listedExchanges(own) }),
+    }))
+    context.say(
+      `Poll ${id} is drafted: an election for each electorate, all of which open on ${localTime(draft.opensAt)} and close on ${localTime(draft.closesAt)}.`,
+      '',
+      table([['uuid', 'electorate'], ...electorates.map(({ name, election }) => [election, name])]),
+      '',
+      ...(hasExchange
+        ? electorates.flatMap(({ name, exchanges: own = [] }) => [
+            `Exchanges of ${oneLine(name)}:`,
+            tableOf(own),
+            '',
+          ])
+        : []),
+      hasExchange
+        ? 'Each exchange needs its own roll before it opens, and each election the one that psephos roll exchange UUID writes afterwards. Their trustees make the keys by themselves.'
+        : 'Before they open, each of them needs its own roll (psephos credentials, psephos roll publish). Their trustees make the keys by themselves.',
+      `  psephos election show ${id} ...     shows how far they are`,
+    )
+    return context.end({ ok: true, poll: id, ...times, electorates, ...(weights && { weights }) })
+  }
+  const trustees = allTrustees(draft).map(({ name }) => name)
+  if (exchanges !== undefined) {
+    const views = listedExchanges(exchanges)
+    context.say(
+      `Election ${draft.uuid} is drafted with its exchanges (final at height ${height}).`,
+      `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`,
+      '',
+      tableOf(views),
+      '',
+      `Their trustees make the keys by themselves. Make sure that they are running: ${trustees.join(', ')}.`,
+      'Each exchange needs its own roll before it opens, with the tickets of the voters who logged in. When all are decrypted:',
+      `  psephos roll exchange ${draft.uuid} --out ./roll ...     writes the roll of the election`,
+      `  psephos election show ${draft.uuid} ...     shows how far they are`,
+    )
+    return context.end({
+      ok: true,
+      election: draft.uuid,
+      height,
+      ...times,
+      exchanges: views,
+      ...(weights && { weights }),
+    })
+  }
+  context.say(
+    `Election ${draft.uuid} is drafted (final at height ${height}).`,
+    `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`,
+    `Before it opens, its trustees make its key by themselves. Make sure that they are running: ${trustees.join(', ')}.`,
+    `  psephos election show ${draft.uuid} ...     shows their progress, and who has to act next`,
+    'Its roll must also be published before it opens:',
+    `  psephos credentials generate --voters voters.csv --election ${draft.uuid} --out ./letters`,
+    `  psephos roll publish ${draft.uuid} ./letters/roll.json --key REGISTRAR.key ...`,
+  )
+  context.end({ ok: true, election: draft.uuid, height, ...times, ...(weights && { weights }) })
+}
+
+/** The exchanges that were drafted with an election. */
+function tableOf(exchanges: readonly ListedExchange[]): string {
+  return table([
+    ['exchange', 'weight', 'group', 'opens', 'closes'],
+    ...exchanges.map(({ uuid, weight, group, groups, isReserve, ...at }) => [
+      `${uuid}${isReserve ? ' (in reserve)' : ''}`,
+      weight,
+      `${group + 1} of ${groups}`,
+      clockTime(Date.parse(at.opensAt)),
+      clockTime(Date.parse(at.closesAt)),
+    ]),
+  ])
+}
+
+export async function runPaper(
+  uuid: string,
+  file: string,
+  options: OfficeOptions,
+  context: Context,
+): Promise<void> {
+  const { totals, by, record, genesis, fate } = await statePaperCount(uuid, file, options, context)
+  context.say(
+    `${by} says of the election "${oneLine(record.draft.name)}": ${totals.ballots} paper ballots.`,
+    paperText(record) ?? '',
+    ...fateText(record, fate),
+  )
+  context.end({
+    ok: true,
+    election: uuid,
+    agreed: agreedTotals(record) !== undefined,
+    fate,
+    registrarThreshold: record.draft.registrarThreshold,
+    paper: paperView(record, genesis),
+  })
+}

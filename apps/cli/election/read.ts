@@ -1,0 +1,148 @@
+/** `psephos election list`, `show` and `result`: what a quorum certified about elections, and about polls over several electorates. */
+import { type CertifiedGenesis, type CertifiedPoll, custodyOf, recordFigures } from '../../../client/index.ts'
+import { checkedExchangesAmong, exchangeIn } from '../../../core/election/any/index.ts'
+import { addCounts } from '../../../core/election/index.ts'
+import { agreedTotals, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { custodyText } from '../../office/records/custody.ts'
+import { electionJson, electionText, turnout, whyNoResult } from '../../office/records/election-text.ts'
+import { paperText, paperView } from '../../office/records/paper-text.ts'
+import {
+  pollJson,
+  pollOf,
+  pollResultJson,
+  pollResultText,
+  pollsAmong,
+  pollText,
+} from '../../office/records/poll-text.ts'
+import { requireTablePath, savePollResult, saveResult } from '../../office/records/result-file.ts'
+import { countsJson, votesText } from '../../office/records/votes-text.ts'
+import { oneLine, table, toIntegers } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+
+export async function runList(options: NetworkOptions, context: Context): Promise<void> {
+  const { elections, administrators, height, omitted, exchanges } = await withNetwork(
+    options,
+    context,
+    async ({ client }) => {
+      const list = orFail(await client.elections())
+      const exchanges = await checkedExchangesAmong(list, async (uuid) => {
+        const read = await client.election(uuid)
+        return read.ok ? read.value.record.draft.questions : undefined
+      })
+      return { ...list, exchanges }
+    },
+  )
+  context.say(
+    elections.length === 0
+      ? 'No election yet. An administrator drafts one: psephos election draft --help'
+      : table([['uuid', 'phase', 'name'], ...elections.map(({ uuid, name, phase }) => [uuid, phase, name])]),
+  )
+  if (exchanges.size > 0)
+    context.say(
+      '\nExchanges of credentials. They keep secret who votes, and are not for voting:\n',
+      table([['exchange', 'for election'], ...exchanges]),
+    )
+  const polls = pollsAmong(elections, administrators)
+  if (polls.length > 0)
+    context.say(
+      '\nPolls over several electorates (psephos election show POLL has the details):\n',
+      table([['poll', 'electorates'], ...polls.map(({ poll, elections }) => [poll, elections.length])]),
+    )
+  context.say(
+    omitted === 0
+      ? `\nThis list is complete, as certified at height ${height}.`
+      : `\nThis list leaves out ${omitted} older elections that have ended. ` +
+          'psephos election show ID shows any of them.',
+  )
+  const views = elections.map(({ uuid, name, phase, roll, ballots, voted }) => {
+    const exchangeFor = exchanges.get(uuid)
+    const common = { uuid, name, phase, voters: roll?.voters ?? 0, ballots, voted }
+    return exchangeFor === undefined ? common : { ...common, exchangeFor }
+  })
+  context.end({ ok: true, height, elections: views, polls, ...(omitted > 0 && { omitted }) })
+}
+
+export async function runShow(id: string, options: NetworkOptions, context: Context): Promise<void> {
+  await withNetwork(options, context, async ({ client }) => {
+    const poll = await pollOf(client, id)
+    const read = poll === undefined ? orFail(await client.election(id)) : undefined
+    const genesis = orFail(await client.genesis())
+    if (poll !== undefined) context.say(pollText(poll), '', ...pollCustody(poll, genesis))
+    const exchanges = read && orFail(await client.exchanges(read))
+    if (read !== undefined) context.say(electionText(read, genesis, exchanges))
+    context.end({
+      ok: true,
+      ...(poll && pollJson(poll, genesis)),
+      ...(read && electionJson(read, genesis, exchanges)),
+    })
+  })
+}
+
+/** Says who can decrypt. Electorates can differ in that, so a sentence that is not true of all names its own. */
+function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis): readonly string[] {
+  const all = electorates.map(({ name, read }) => ({ name, lines: custodyText(custodyOf(read, genesis)) }))
+  return [...new Set(all.flatMap(({ lines }) => lines))].map((line) => {
+    const names = all.flatMap(({ name, lines }) => (lines.includes(line) ? [name] : []))
+    return names.length === all.length ? line : `${oneLine(names.join(', '))}: ${line}`
+  })
+}
+
+export interface ResultOptions extends NetworkOptions {
+  /** A new file for the result as a table. */
+  readonly save?: string
+}
+
+export async function runResult(id: string, options: ResultOptions, context: Context): Promise<void> {
+  const { save } = options
+  if (save !== undefined) await requireTablePath(save)
+  const saved = save === undefined ? [] : [`\n${save} has this result as a table.`]
+  await withNetwork(options, context, async ({ client }) => {
+    const poll = await pollOf(client, id)
+    if (poll !== undefined) {
+      const genesis = orFail(await client.genesis())
+      if (save !== undefined) await savePollResult(poll, save)
+      context.say(pollResultText(poll, genesis), ...saved)
+      return context.end({ ok: true, ...pollResultJson(poll) })
+    }
+    const read = await client.result(id)
+    if (!read.ok && read.error.code === 'not-tallied')
+      throw new OfficeError('not-tallied', whyNoResult(orFail(await client.election(id))))
+    const { record, result, height } = orFail(read)
+    const genesis = orFail(await client.genesis())
+    if (save !== undefined) await saveResult({ record, result }, save)
+    const paper = agreedTotals(record)
+    const beside = paperText(record)
+    const figures = recordFigures(record)
+    context.say(
+      `${oneLine(record.draft.name)}\n`,
+      votesText(figures),
+      `\n${turnout(record)} ${beside === undefined ? '' : `${beside} `}Certified at height ${height}. ${proofsText(record)} To recount the ballots: psephos export, then psephos audit.`,
+      ...saved,
+    )
+    context.end({
+      ok: true,
+      election: id,
+      height,
+      result: toIntegers(result),
+      ...countsJson(figures),
+      ballots: record.ballots,
+      voted: record.voted,
+      ...(record.paper && { paper: paperView(record, genesis) }),
+      ...(paper && { sum: toIntegers(addCounts(result, paper.counts)) }),
+    })
+  })
+}
+
+function proofsText({ draft, mixing }: ElectionRecord): string {
+  if (exchangeIn(draft.questions) !== undefined) return EXCHANGED
+  return mixing === undefined ? VERIFIED : MIXED
+}
+
+const EXCHANGED =
+  'The validators verified every shuffle and decryption. `psephos roll exchange` verifies them again, and writes the roll of the election.'
+const VERIFIED = 'This command verified the decryptions and computed the result from them.'
+/** The proofs of a mixnet are too large for a record. */
+const MIXED =
+  'The validators verified every shuffle and decryption; this command only verified their signatures, and counted the rankings and grades.'

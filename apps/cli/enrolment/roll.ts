@@ -1,0 +1,73 @@
+/** `psephos enrolment export`, `roll` and `forget`. */
+import { listText } from '../../../core/base/index.ts'
+import type { MergeFault } from '../../enrolment/merge.ts'
+import { exportEvidence, forgetEntries } from '../../enrolment/records.ts'
+import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment/roll.ts'
+import { readSettings } from '../../enrolment/settings.ts'
+import type { Context } from '../context.ts'
+
+export async function runExport(
+  { config, out }: { readonly config: string; readonly out: string },
+  context: Context,
+): Promise<void> {
+  const entries = await exportEvidence(await readSettings(config), out)
+  context.say(
+    `${out} has ${entries} entries. CONFIDENTIAL: it says who has enrolled. Send it to the other registrars, encrypted.`,
+  )
+  context.end({ ok: true, entries, out })
+}
+
+export async function runRoll(
+  files: readonly string[],
+  options: MakeRollOptions,
+  context: Context,
+): Promise<void> {
+  const made = await makeRolls(files, options, context)
+  const { enrolled, eligible, desks, electionName, faults, missing, byLetter } = made
+  context.say(
+    `${enrolled} of ${eligible} voters have enrolled for "${electionName}". Desks: ${listText(desks)}.`,
+    ...(byLetter === 0 ? [] : [`${byLetter} others have a letter.`]),
+    ...faults.map((fault) => `! ${faultText(fault)}`),
+    ...rollsText(made),
+    ...(missing === undefined ? [] : missingText(missing, made)),
+  )
+  context.end({ ok: true, ...made })
+}
+
+function missingText(missing: string, { election, isExchange }: MadeRolls): readonly string[] {
+  const letters = isExchange
+    ? `psephos credentials tickets show.json --voters ${missing} --out LETTERS`
+    : `psephos credentials generate --voters ${missing} --election ${election} --out LETTERS`
+  return [
+    `  ${missing}  CONFIDENTIAL: who is on no roll. To send them letters, do this before you publish, and repeat the command with --letters LETTERS:`,
+    `    ${letters}`,
+  ]
+}
+
+function faultText({ desk, detail, people }: MergeFault): string {
+  const who = people.length === 0 ? '' : `: ${people.join(', ')}`
+  return `${desk === undefined ? '' : `${desk}'s desk: `}${detail}${who}`
+}
+
+function rollsText({ rolls, empty, isExchange }: MadeRolls): readonly string[] {
+  return [
+    ...(isExchange ? [] : ['There is no exchange, so whoever has the register can see who voted.']),
+    ...rolls.flatMap(({ election, voters, roll, register, isReserve }) => [
+      `  ${roll}  public: ${voters} voters; publish it ${isReserve ? 'only if the first exchange is abandoned, ' : ''}with`,
+      `    psephos roll publish ${election} ${roll} --key REGISTRAR.key ...`,
+      `  ${register}  CONFIDENTIAL: who has which entry of the roll; psephos roll strike needs it`,
+    ]),
+    ...empty.map((uuid) => `  Nobody has a ticket for exchange ${uuid}, so it is not held.`),
+  ]
+}
+
+export async function runForget({ config }: { readonly config: string }, context: Context): Promise<void> {
+  const settings = await readSettings(config)
+  const done = await forgetEntries(settings, context)
+  context.say(
+    done
+      ? `\nThe entries in ${settings.data} were deleted.`
+      : '\nNothing was deleted. To delete the entries, repeat the command with --yes',
+  )
+  context.end({ ok: true, done })
+}

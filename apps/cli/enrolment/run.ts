@@ -1,0 +1,51 @@
+/** `psephos enrolment run` and `status`. */
+import { once } from 'node:events'
+import { createLogger, type LogLevel, logStream } from '../../../node/log.ts'
+import { openDesk } from '../../enrolment/open.ts'
+import { readStatus, type StatusOptions } from '../../enrolment/records.ts'
+import { readSettings } from '../../enrolment/settings.ts'
+import type { Context } from '../context.ts'
+
+interface Configured {
+  readonly config: string
+}
+
+/** Runs the desk, prints one line when it is open, and resolves when it has stopped in order. */
+export async function runDesk(
+  { config, logLevel = 'info' }: Configured & { readonly logLevel?: LogLevel },
+  context: Context,
+): Promise<void> {
+  const settings = await readSettings(config)
+  const logger = createLogger(logLevel, await logStream(settings.logFormat))
+  const signal = context.signal()
+  const desk = await openDesk(settings, context, logger)
+  const { address, eligible, book } = desk
+  const { enrolled } = book
+  context.say(`The enrolment desk is open at ${address}: ${enrolled} of ${eligible} voters have enrolled.`)
+  context.end({ ok: true, ready: true, address, eligible, enrolled, pid: process.pid })
+  if (!signal.aborted) await once(signal, 'abort')
+  await desk.stop()
+}
+
+export async function runStatus(
+  { config, ...options }: Configured & StatusOptions,
+  context: Context,
+): Promise<void> {
+  const status = await readStatus(await readSettings(config), options)
+  const { enrolled, eligible, cancelled, untold, exchanges } = status
+  const { missing, letters } = options
+  context.say(
+    `${enrolled} of ${eligible} voters have enrolled at this desk.`,
+    ...(cancelled === 0
+      ? []
+      : [`${cancelled} have two entries from one log-in, so neither counts. They must log in again.`]),
+    ...(untold === 0 ? [] : [`${untold} could not be told by e-mail. Write them a letter.`]),
+    ...Object.entries(exchanges).map(
+      ([uuid, { ballots, onBoard, notOnRoll }]) =>
+        `Exchange ${uuid}: ${onBoard} of ${ballots} ballots are on the board${notOnRoll === 0 ? '' : `; ${notOnRoll} are of people who are not on its roll`}.`,
+    ),
+    ...(missing === undefined ? [] : [`  ${missing}  CONFIDENTIAL: who has not enrolled`]),
+    ...(letters === undefined ? [] : [`  ${letters}  CONFIDENTIAL: who has enrolled`]),
+  )
+  context.end({ ok: true, ...status, ...(missing && { missing }), ...(letters && { letters }) })
+}

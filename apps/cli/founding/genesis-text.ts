@@ -1,0 +1,87 @@
+/** Describes a genesis file as text and as JSON, either the original or as amended by the validators. */
+
+import { maxFaulty, quorum } from '../../../consensus/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { type Genesis, NOTICE_BLOCKS, type Parameters, type Party } from '../../../core/ledger/index.ts'
+import { idText, indent, isoTime, pairs, table } from '../../office/text.ts'
+
+export function genesisText(genesis: Genesis, networkId: Uint8Array): string {
+  return [
+    membersText(genesis),
+    '',
+    'The network id, which is the same for all who have the same file:',
+    '',
+    indent(idText(networkId)),
+  ].join('\n')
+}
+
+export function membersText(genesis: Genesis): string {
+  const { validators, administrators, registrars, trustees } = genesis
+  const n = validators.length
+  const f = maxFaulty(n)
+  return [
+    pairs([
+      ['network', genesis.network],
+      ['begins', `${isoTime(genesis.time)}, with protocol version ${genesis.protocolVersion ?? 1}`],
+      ['validators', `${n}, of which ${quorum(n)} decide; ${f === 0 ? 'none' : f} may be down or dishonest`],
+      ['trustees', `${thresholdText(trustees, quorum)} decrypt, unless a draft says otherwise`],
+      ['administrators', namesOf(administrators)],
+      ['registrars', `${thresholdText(registrars, majority)} sign a roll, unless a draft says otherwise`],
+      ...parameterRows(genesis.parameters),
+    ]),
+    '',
+    table([
+      ['validator', 'key', 'address'],
+      ...validators.flatMap(({ name, publicKey, addresses }) => [
+        [name, toHex(publicKey).slice(0, 32), addresses[0] ?? 'none'],
+        ...addresses.slice(1).map((address) => ['', '', address]),
+      ]),
+    ]),
+  ].join('\n')
+}
+
+function parameterRows(parameters: Parameters): readonly (readonly [string, string])[] {
+  const { blockIntervalMs, heartbeatMs, roundTimeoutMs, roundTimeoutStepMs, roundTimeoutCapMs } = parameters
+  const seconds = (ms: number): string => `${ms / 1000} s`
+  return [
+    ['blocks', `at least ${seconds(blockIntervalMs)} apart, and one every ${seconds(heartbeatMs)} at rest`],
+    [
+      'rounds',
+      `a proposer has ${seconds(roundTimeoutMs)}, each next one ${seconds(roundTimeoutStepMs)} more, up to ${seconds(roundTimeoutCapMs)}`,
+    ],
+    ['decisions', `take effect at least ${parameters.noticeBlocks ?? NOTICE_BLOCKS} blocks later`],
+  ]
+}
+
+const majority = (count: number): number => Math.floor(count / 2) + 1
+const namesOf = (parties: readonly Party[]): string => parties.map(({ name }) => name).join(', ')
+
+function thresholdText(parties: readonly Party[], needed: (count: number) => number): string {
+  return parties.length === 0
+    ? 'none'
+    : `${needed(parties.length)} of ${parties.length} (${namesOf(parties)})`
+}
+
+export function genesisJson(genesis: Genesis, networkId: Uint8Array): object {
+  const { network, time, validators, administrators, registrars, trustees, parameters } = genesis
+  const n = validators.length
+  const names = (parties: readonly Party[]): readonly string[] => parties.map(({ name }) => name)
+  return {
+    network: toHex(networkId),
+    name: network,
+    begins: isoTime(time),
+    protocolVersion: genesis.protocolVersion ?? 1,
+    n,
+    f: maxFaulty(n),
+    quorum: quorum(n),
+    validators: validators.map(({ name, publicKey, addresses }) => ({
+      name,
+      publicKey: toHex(publicKey),
+      addresses,
+    })),
+    administrators: names(administrators),
+    registrars: names(registrars),
+    trustees: names(trustees),
+    parameters: { ...parameters, noticeBlocks: parameters.noticeBlocks ?? NOTICE_BLOCKS },
+  }
+}

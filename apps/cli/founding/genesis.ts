@@ -1,0 +1,149 @@
+/** `psephos init`, `genesis create`, `show` and `join`: institutions agree on the file with which their network begins. */
+import { join } from 'node:path'
+import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
+import { NodeError } from '../../../node/error.ts'
+import { type Card, decodeCard } from '../../../node/home/card.ts'
+import { MAX_CARD_BYTES } from '../../../node/limits.ts'
+import { OfficeError, ofFile, orFail } from '../../office/error.ts'
+import { readInput, writeNewFile } from '../../office/files.ts'
+import { createFounderHome, joinNetwork } from '../../office/founding/founder-home.ts'
+import { foundNetwork } from '../../office/founding/founding.ts'
+import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
+import { readTrust } from '../../office/network.ts'
+import { risksText } from '../../office/risks.ts'
+import { idText, indent } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+import { requireOwner } from '../operating/owner.ts'
+import { chosenProtection, type ProtectionOptions } from '../passphrase.ts'
+import { genesisJson, genesisText } from './genesis-text.ts'
+
+export interface InitOptions extends ProtectionOptions {
+  readonly home: string
+  readonly name: string
+  readonly listen: readonly string[]
+  readonly address?: readonly string[]
+  readonly httpListen?: string
+}
+
+export async function runInit(options: InitOptions, context: Context): Promise<void> {
+  const { home, name, listen, address: addresses = listen, httpListen } = options
+  requireReachable(addresses, context)
+  const protection = await chosenProtection(options, context, home)
+  const http = httpListen === undefined ? {} : { httpListen }
+  const settings = { name, listen, peers: [], logLevel: 'info' as const, ...http }
+  const card = await createFounderHome(home, { settings, addresses, now: Date.now() }, protection)
+  const cardFile = join(home, 'card.json')
+  context.say(
+    `The home of ${name} is ${home}. It has the keys of its validator and its trustee. Its card, ${cardFile}:`,
+    '',
+    JSON.stringify(card, null, 2),
+    '',
+    'These keys cannot be made again. Keep a copy of them, and keep the passphrase in another place:',
+    `  psephos backup --home ${home} --out DIR`,
+    '',
+    'Send the card to the other founders; it holds no secret. Once all cards are there, one of you makes the genesis file:',
+    '  psephos genesis create --name NETWORK --card FILE ... --administrator FILE ... --registrar FILE ...',
+    'and each of you joins with it:',
+    `  psephos genesis join --home ${home} genesis.json`,
+    'If the network is already running, its validators decide whether you join: psephos governance --help',
+  )
+  context.end({ ok: true, home, card, cardFile, encrypted: protection !== undefined })
+}
+
+/** Refuses addresses that others cannot dial, such as one that means all interfaces. Warns if all addresses are on loopback. */
+function requireReachable(addresses: readonly string[], context: Context): void {
+  const open = addresses.find((address) => /^\/ip4\/0\.0\.0\.0\/|^\/ip6\/::\/|\/tcp\/0(?:\/|$)/.test(address))
+  if (open !== undefined)
+    throw new NodeError(
+      'address-invalid',
+      `other nodes cannot connect to ${open}; give an address where they reach this node, for example --address /dns4/vote.example.org/tcp/7000`,
+    )
+  if (addresses.every((address) => /^\/ip4\/127\.|^\/ip6\/::1\//.test(address)))
+    context.warn('all its addresses are loopback addresses, so only nodes on this machine can reach it')
+}
+
+export interface GenesisCreateOptions {
+  readonly name: string
+  readonly card: readonly string[]
+  readonly administrator: readonly string[]
+  readonly registrar: readonly string[]
+  readonly out: string
+  readonly protocol: number
+}
+
+export async function runGenesisCreate(options: GenesisCreateOptions, context: Context): Promise<void> {
+  const cards = [
+    ...(await readCards(options.card, 'validator')),
+    ...(await readCards(options.administrator, 'administrator')),
+    ...(await readCards(options.registrar, 'registrar')),
+  ]
+  const genesis = orFail(foundNetwork(options.name, cards, Date.now(), { protocol: options.protocol }))
+  const file = genesisFile(genesis)
+  await writeNewFile(options.out, file, 0o644)
+  const networkId = networkIdOf(file)
+  const risks = risksText(options.protocol)
+  if (risks !== undefined) context.warn(risks)
+  context.say(
+    `${options.out} begins the network:`,
+    '',
+    genesisText(genesis, networkId),
+    '',
+    'Send it to the other founders. Each of them looks at it, compares the network id with the others by telephone, and joins:',
+    `  psephos genesis show ${options.out}`,
+    `  psephos genesis join --home DIR ${options.out}`,
+  )
+  context.end({ ok: true, genesis: options.out, ...genesisJson(genesis, networkId) })
+}
+
+export async function readCard(path: string): Promise<Card> {
+  return ofFile(path, decodeCard(await readInput(path, MAX_CARD_BYTES)))
+}
+
+async function readCards(paths: readonly string[], office: Card['office']): Promise<readonly Card[]> {
+  const cards: Card[] = []
+  for (const path of paths) {
+    const card = await readCard(path)
+    if (card.office !== office)
+      throw new OfficeError(
+        'card-misplaced',
+        `${path}: "${card.name}" is ${card.office}, not ${office}; give cards of institutions with --card, of administrators with --administrator, and of registrars with --registrar`,
+      )
+    cards.push(card)
+  }
+  return cards
+}
+
+export async function runGenesisShow(path: string, _options: object, context: Context): Promise<void> {
+  const { genesis, networkId } = await readTrust(path)
+  context.say(genesisText(genesis, networkId))
+  context.end({ ok: true, ...genesisJson(genesis, networkId) })
+}
+
+/** Gives a home its genesis file: one that contains the home's card, or that of a running network that the home wants to join. */
+export async function runGenesisJoin(
+  path: string,
+  { home, newcomer = false }: { readonly home: string; readonly newcomer?: boolean },
+  context: Context,
+): Promise<void> {
+  const file = await readInput(path, GENESIS_BYTES_MAX)
+  await requireOwner(home)
+  const { genesis, networkId, card } = await joinNetwork(home, file, newcomer)
+  context.say(
+    newcomer
+      ? `${card.name} follows "${genesis.network}" with this file, and has no vote yet. The network id:`
+      : `${card.name} is one of the ${genesis.validators.length} validators of "${genesis.network}", with its card unchanged. The network id:`,
+    '',
+    indent(idText(networkId)),
+    '',
+    `Compare this id with ${newcomer ? 'one of its validators' : 'the other founders'} by telephone. If theirs differs, they have another file. If it is the same:`,
+    `  psephos start --home ${home}`,
+    ...(newcomer
+      ? [
+          `and send ${home}/card.json to one of them, who proposes it to the others:`,
+          '  psephos governance propose join card.json --home DIR',
+          'Leave the node running: it becomes a validator by itself once they have approved.',
+        ]
+      : []),
+  )
+  context.end({ ok: true, home, ...genesisJson(genesis, networkId) })
+}

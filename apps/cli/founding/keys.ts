@@ -1,0 +1,89 @@
+/** `psephos keys create`, `protect` and `unprotect`: the keys of administrators and registrars, and the passphrases of all keys. */
+import type { OfficeCard } from '../../../node/home/card.ts'
+import { readAnyHome } from '../../../node/home/home.ts'
+import type { Protection } from '../../../node/keys/keystore.ts'
+import { type ProtectedKeys, protectHome, protectKey } from '../../../node/keys/protect.ts'
+import { usageError } from '../../office/error.ts'
+import { requireFree } from '../../office/files.ts'
+import { cardFileOf, createOfficeKey } from '../../office/keys.ts'
+import { indent } from '../../office/text.ts'
+import type { Answers, Context } from '../context.ts'
+import { requireOwner } from '../operating/owner.ts'
+import { chosenProtection, newPassphrase, type ProtectionOptions, requireOneStdin } from '../passphrase.ts'
+
+export interface KeysCreateOptions extends ProtectionOptions {
+  readonly office: OfficeCard['office']
+  readonly name: string
+  readonly out: string
+}
+
+export async function runKeysCreate(options: KeysCreateOptions, context: Context): Promise<void> {
+  const { office, name, out } = options
+  const cardFile = cardFileOf(out)
+  for (const path of [out, cardFile]) await requireFree(path)
+  const protection = await chosenProtection(options, context, out)
+  const card = await createOfficeKey(out, { office, name }, protection)
+  context.say(
+    `The key of the ${office} ${name} is in ${out}. Send their card, ${cardFile}, to the founder who makes the genesis file:`,
+    '',
+    JSON.stringify(card, null, 2),
+  )
+  context.end({ ok: true, key: out, card, cardFile, encrypted: protection !== undefined })
+}
+
+export interface KeysOptions extends Answers {
+  readonly home?: string
+  readonly key?: string
+  readonly office?: 'administrator' | 'registrar'
+}
+
+export async function runKeysProtect(
+  options: KeysOptions & { readonly newPassphraseFile?: string },
+  context: Context,
+): Promise<void> {
+  const name = nameOf(options)
+  const { home, newPassphraseFile } = options
+  requireOneStdin(options.passphraseFile, newPassphraseFile)
+  // Check the home before anybody types a passphrase.
+  if (home !== undefined) await readAnyHome(home)
+  if (home !== undefined) await requireOwner(home)
+  const protection = await newPassphrase(newPassphraseFile, name, context, '--new-passphrase-file')
+  const { changed, unchanged } = await change(options, protection, context)
+  context.say(
+    changed.length === 0
+      ? 'Nothing to do: all keys already have this passphrase.'
+      : `Encrypted with the new passphrase:\n${indent(changed.join('\n'))}\nEarlier copies of these keys, for example in backups, did not change.`,
+  )
+  context.end({ ok: true, encrypted: true, changed, unchanged })
+}
+
+export async function runKeysUnprotect(options: KeysOptions, context: Context): Promise<void> {
+  const name = nameOf(options)
+  if (options.home !== undefined) await requireOwner(options.home)
+  const { changed, unchanged } = await change(options, undefined, context)
+  context.warn(`anybody who can read the files can now use ${name}; psephos keys protect encrypts them`)
+  context.say(
+    changed.length === 0
+      ? 'Nothing to do: no key is encrypted.'
+      : `Decrypted. Anybody who can read these files has the keys:\n${indent(changed.join('\n'))}`,
+  )
+  context.end({ ok: true, encrypted: false, changed, unchanged })
+}
+
+function change(
+  options: KeysOptions,
+  protection: Protection | undefined,
+  context: Context,
+): Promise<ProtectedKeys> {
+  const { home, key, office } = options
+  const ask = context.passphrase(nameOf(options))
+  if (home !== undefined) return protectHome(home, protection, ask)
+  return protectKey(key ?? '', office ?? 'registrar', protection, ask)
+}
+
+/** Says which keys the options name; fails if that is unclear. */
+function nameOf({ home, key, office }: KeysOptions): string {
+  if (home !== undefined && key === undefined && office === undefined) return `the keys in ${home}`
+  if (key !== undefined && office !== undefined && home === undefined) return key
+  throw usageError('name the keys: --home DIR, or --key FILE with --office administrator or registrar')
+}

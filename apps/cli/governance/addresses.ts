@@ -1,0 +1,38 @@
+/** The addresses in a measure. The ledger checks only their characters, so a validator checks the rest. */
+import { equalBytes } from '../../../core/base/index.ts'
+import type { Genesis, Measure } from '../../../core/ledger/index.ts'
+import { peerAt, usableAddresses } from '../../../network/multiaddrs.ts'
+import { OfficeError } from '../../office/error.ts'
+
+/** One line for each address in a measure. */
+export function addressLines(measure: Measure): readonly string[] {
+  if (measure.kind !== 'offices') return []
+  return measure.changes.flatMap(
+    ({ joining }) => joining?.addresses.map((address) => `address of ${joining.name}: ${address}`) ?? [],
+  )
+}
+
+/** Fails if nodes would skip an address in the measure, or if it has the peer id of a validator that stays. */
+export function requireUsableAddresses(measure: Measure, { validators }: Pick<Genesis, 'validators'>): void {
+  if (measure.kind !== 'offices') return
+  for (const { joining, leaving } of measure.changes) {
+    if (joining === undefined) continue
+    const usable = usableAddresses(joining.addresses)
+    const unusable = joining.addresses.find((address) => !usable.includes(address))
+    if (unusable !== undefined)
+      throw new OfficeError(
+        'measure-invalid',
+        `nodes cannot use the address ${unusable} of "${joining.name}": each address needs a host, a TCP port ` +
+          'and the same valid peer id; ask for a new card',
+      )
+    const peers = usable.map(peerAt)
+    const owner = validators
+      .filter(({ publicKey }) => leaving === undefined || !equalBytes(publicKey, leaving))
+      .find(({ addresses }) => usableAddresses(addresses).some((one) => peers.includes(peerAt(one))))
+    if (owner !== undefined)
+      throw new OfficeError(
+        'measure-invalid',
+        `the addresses of "${joining.name}" have the peer id of the validator "${owner.name}"; ask for a new card`,
+      )
+  }
+}

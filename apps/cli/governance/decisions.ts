@@ -1,0 +1,268 @@
+/** The decisions of the validators as text and as JSON: with names instead of keys, and with the last heights at which validators can act. */
+
+import { type CertifiedGenesis, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
+import { durationText, equalBytes, listText, quorum, toHex, unreachable } from '../../../core/base/index.ts'
+import type {
+  Amendment,
+  Conviction,
+  Measure,
+  OfficeChange,
+  OpenMotion,
+  Party,
+} from '../../../core/ledger/index.ts'
+import {
+  changesValidators,
+  isSame,
+  lastChance,
+  newestOf,
+  RELEASE,
+  SETTLED_AHEAD,
+} from '../../../core/ledger/index.ts'
+import { orFail } from '../../office/error.ts'
+import { nameOf } from '../../office/names.ts'
+import type { Connection } from '../../office/network.ts'
+import { indent } from '../../office/text.ts'
+import { addressLines } from './addresses.ts'
+import { shellWord } from './intent.ts'
+
+export interface Council {
+  readonly read: CertifiedGovernance
+  readonly genesis: CertifiedGenesis
+  readonly convictions: readonly Conviction[]
+}
+
+export async function readCouncil({ client, trust }: Connection): Promise<Council> {
+  const { convictions } = orFail(await client.validators())
+  const read = orFail(await client.governance())
+  return { read, genesis: certifiedGenesis(trust.genesis, read), convictions }
+}
+
+export function councilJson(council: Council): object {
+  const { height, keys, governance } = council.read
+  const { version, upgrade, motions } = governance
+  return {
+    height,
+    protocol: version,
+    knownTo: newestOf(RELEASE),
+    ...(upgrade && {
+      upgrade: { protocol: upgrade.version, from: upgrade.from, decidedAt: upgrade.decided },
+    }),
+    coming: comingOf(council),
+    convicted: convictedOf(council),
+    needed: quorum(keys.length),
+    motions: motions.map((motion) => motionView(motion, council)),
+  }
+}
+
+/** Decided measures that are not in force yet, except an upgrade. */
+function comingOf(council: Council): readonly Decided[] {
+  const { amendments, height } = council.read
+  return amendments.filter(({ measure }) => measure.from > height).map((one) => decidedView(one, council))
+}
+
+/** Validators that contradicted themselves, and so can no longer take part in decisions. */
+function convictedOf(council: Council): readonly ReturnType<typeof convictedView>[] {
+  const isSeated = ({ validator }: Conviction): boolean =>
+    council.read.keys.some((key) => equalBytes(key, validator))
+  return council.convictions.filter(isSeated).map((one) => convictedView(one, council))
+}
+
+type Decided = ReturnType<typeof decidedView>
+type Motion = ReturnType<typeof motionView>
+
+function decidedView({ measure, decided, isAccepted }: Amendment, council: Council) {
+  const changes = isAccepted || measure.kind !== 'offices' ? [] : measure.changes
+  // A new validator must accept its seat; otherwise the measure lapses.
+  const joining = changes.find(({ office }) => office === 'validator')?.joining
+  const awaits = joining && { name: joining.name, until: measure.from - SETTLED_AHEAD }
+  return { ...measureView(measure, council), decidedAt: decided, ...(awaits && { awaits }) }
+}
+
+function motionView({ id, measure, approvals }: OpenMotion, council: Council) {
+  const { read, genesis, convictions } = council
+  const { keys, amendments, height } = read
+  const isConvicted = (key: Uint8Array): boolean =>
+    convictions.some(({ validator }) => equalBytes(validator, key))
+  const named = (isIn: (place: number) => boolean): readonly string[] =>
+    keys.flatMap((key, i) => (isIn(i) && !isConvicted(key) ? [nameOf(genesis, 'validator', key)] : []))
+  // A change of the set of validators ends all open motions.
+  const next = amendments.find((one) => changesValidators(one.measure) && one.measure.from > height + 1)
+  const endOfSet = next === undefined ? Number.POSITIVE_INFINITY : next.measure.from - 1
+  return {
+    id: toHex(id),
+    ...measureView(measure, council),
+    until: Math.min(lastChance(genesis.next, measure), endOfSet),
+    approved: named((place) => approvals.includes(place)),
+    missing: named((place) => !approvals.includes(place)),
+  }
+}
+
+function convictedView({ validator, slot, evidence, height }: Conviction, { genesis }: Council) {
+  return {
+    name: nameOf(genesis, 'validator', validator),
+    publicKey: toHex(validator),
+    contradictedAt: slot.height,
+    evidence: toHex(evidence),
+    convictedAt: height,
+  }
+}
+
+function measureView(measure: Measure, council: Council) {
+  const { kind: what, from } = measure
+  const view = { what, measure: measureText(measure, council), from }
+  if (measure.kind !== 'offices') return view
+  return { ...view, changes: measure.changes.map((change) => changeView(change, council)) }
+}
+
+function changeView({ office, leaving, joining }: OfficeChange, { genesis }: Council): object {
+  const party = ({ name, publicKey }: Party): object => ({ name, publicKey: toHex(publicKey) })
+  const addresses = joining?.addresses ?? []
+  return {
+    office,
+    ...(leaving && { leaving: party({ name: nameOf(genesis, office, leaving), publicKey: leaving }) }),
+    ...(joining && { joining: { ...party(joining), ...(addresses.length > 0 && { addresses }) } }),
+  }
+}
+
+/** Describes a measure without its height, for example `City of Athens joins as validator and trustee`. */
+function measureText(measure: Measure, council: Council): string {
+  switch (measure.kind) {
+    case 'upgrade':
+      return `protocol version ${measure.version}`
+    case 'offices':
+      return officesText(measure.changes, council)
+    case 'parameters':
+      return Object.entries(measure.values)
+        .map(([name, value]) => `${name} ${value}`)
+        .join(', ')
+    default:
+      return unreachable(measure)
+  }
+}
+
+/** Names a party only once if it joins or leaves several offices. */
+function officesText(changes: readonly OfficeChange[], council: Council): string {
+  const groups = new Map<string, OfficeChange[]>()
+  for (const change of changes) {
+    const who = whoText(change, council)
+    groups.set(who, [...(groups.get(who) ?? []), change])
+  }
+  return [...groups]
+    .map(([who, own]) => `${who} as ${listText(own.map(({ office }) => office))}${reasonText(own, council)}`)
+    .join('; ')
+}
+
+function whoText({ office, leaving, joining }: OfficeChange, { genesis }: Council): string {
+  if (leaving === undefined) return `${joining?.name} joins`
+  const before = nameOf(genesis, office, leaving)
+  if (joining === undefined) return `${before} leaves`
+  return before === joining.name ? `${before} gets a new key` : `${joining.name} takes the place of ${before}`
+}
+
+/** Gives a reason for a departure: a conviction as validator, which anybody can check by its evidence. */
+function reasonText(changes: readonly OfficeChange[], { convictions }: Council): string {
+  const conviction = convictions.find(({ validator }) =>
+    changes.some(({ leaving }) => leaving !== undefined && equalBytes(leaving, validator)),
+  )
+  if (conviction === undefined) return ''
+  const evidence = toHex(conviction.evidence)
+  return ` (the old key contradicted itself at height ${conviction.slot.height}: evidence ${evidence})`
+}
+
+/** Says how far away a height is. The network reaches it later only if it makes no blocks for a while. */
+function inTime(at: number, { genesis }: Council): string {
+  const blocks = at - genesis.height
+  return `in ${blocks} blocks, ${durationText(blocks * genesis.next.parameters.heartbeatMs)} at most`
+}
+
+export function outcomeText(measure: Measure, id: Uint8Array, council: Council): string {
+  const { governance, amendments, keys } = council.read
+  const motion = governance.motions.find((one) => equalBytes(one.id, id))
+  if (motion !== undefined) return waitingText(motionView(motion, council), quorum(keys.length), council)
+  const amendment = amendments.find((one) => isSame(one.measure, measure))
+  if (amendment !== undefined) {
+    const { measure: what, from, awaits } = decidedView(amendment, council)
+    return `Decided: ${what}, from height ${from} on.${awaits ? `\n${awaitsText(awaits, council)}` : ''}`
+  }
+  const { upgrade } = governance
+  if (upgrade === undefined) return councilText(council)
+  return `Decided: protocol version ${upgrade.version}, from height ${upgrade.from} on. Every node needs a release that knows it by then.`
+}
+
+function waitingText(
+  { id, measure, from, until, approved }: Motion,
+  needed: number,
+  council: Council,
+): string {
+  const missing = needed - approved.length
+  return [
+    `Proposed: ${measure}, from height ${from} on, ${inTime(from, council)}.`,
+    `${missing === 1 ? 'One more validator has' : `${missing} more validators have`} to approve it, up to height ${until}, ${inTime(until, council)}:`,
+    `  psephos governance approve ${id} --home DIR`,
+  ].join('\n')
+}
+
+function awaitsText({ name, until }: NonNullable<Decided['awaits']>, council: Council): string {
+  return `${name} must accept up to height ${until}, ${inTime(until, council)}. Its node does so by itself when it runs and has caught up. Otherwise the whole decision lapses.`
+}
+
+export function councilText(council: Council): string {
+  const { height, governance } = council.read
+  const { version, upgrade, motions } = governance
+  const knownTo = newestOf(RELEASE)
+  const lines = [`Protocol version ${version} holds at height ${height}.`]
+  if (upgrade !== undefined)
+    lines.push(
+      `Version ${upgrade.version} holds from height ${upgrade.from} on, ${inTime(upgrade.from, council)}; decided at height ${upgrade.decided}.`,
+    )
+  if (upgrade !== undefined && upgrade.version > knownTo)
+    lines.push(`This release only knows versions up to ${knownTo}: install a newer one before that height.`)
+  const coming = comingOf(council)
+  return [
+    lines.join('\n'),
+    ...(coming.length === 0 ? [] : ['Decided, and not in force yet:']),
+    ...coming.map((one) => indent(comingText(one, council))),
+    ...convictedOf(council).map(convictedText),
+    ...(motions.length === 0 ? ['Nothing waits for approvals.'] : ['Proposed, and waiting for approvals:']),
+    ...motions.map((one) => indent(motionText(one, council))),
+  ].join('\n\n')
+}
+
+function comingText({ measure, from, decidedAt, awaits }: Decided, council: Council): string {
+  const what = `${measure}, from height ${from} on, ${inTime(from, council)}; decided at height ${decidedAt}`
+  return awaits === undefined ? what : `${what}\n${indent(awaitsText(awaits, council))}`
+}
+
+function convictedText(convicted: ReturnType<typeof convictedView>): string {
+  const { name, contradictedAt, evidence, convictedAt } = convicted
+  return [
+    `${name} contradicted itself at height ${contradictedAt}: it signed two conflicting statements, which an honest validator never does. The evidence is`,
+    `transaction ${evidence} in block ${convictedAt}.`,
+    'Somebody else may have its key. It can no longer propose or approve decisions, but it still votes on blocks until the others decide that it leaves:',
+    `  psephos governance propose leave ${shellWord(name)} --home DIR`,
+  ].join('\n')
+}
+
+/** Describes all that an approval of the motion agrees to. */
+export function proposalLines({ measure }: OpenMotion, council: Council): readonly string[] {
+  const changes = measure.kind === 'offices' ? measure.changes : []
+  const keys = changes.flatMap(({ office, joining }) =>
+    joining === undefined ? [] : [`  key of ${joining.name} as ${office}: ${toHex(joining.publicKey)}`],
+  )
+  return [
+    `${measureText(measure, council)}, from height ${measure.from} on`,
+    ...keys,
+    ...addressLines(measure).map((line) => `  ${line}`),
+  ]
+}
+
+function motionText(motion: OpenMotion, council: Council): string {
+  const { id, until, approved, missing } = motionView(motion, council)
+  const needed = quorum(council.read.keys.length) - approved.length
+  return [
+    ...proposalLines(motion, council),
+    `  approved by ${listText(approved)}; ${needed} more needed of ${listText(missing)}`,
+    `  up to height ${until}, ${inTime(until, council)}:`,
+    `  psephos governance approve ${id} --home DIR`,
+  ].join('\n')
+}

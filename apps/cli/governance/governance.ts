@@ -1,0 +1,158 @@
+/** `psephos governance`: validators decide together. Commands read the state with proofs, and sign with a validator's key. */
+import { setTimeout as wait } from 'node:timers/promises'
+import type { CertifiedGovernance } from '../../../client/index.ts'
+import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
+import { publicKeyOf } from '../../../core/crypto/index.ts'
+import type { Measure, OpenMotion, TransactionOf } from '../../../core/ledger/index.ts'
+import { isSame, signTransaction } from '../../../core/ledger/index.ts'
+import { openHome } from '../../../node/home/home.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { LOOK_INTERVAL_MS } from '../../office/limits.ts'
+import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
+import type { Pen } from '../../office/offices.ts'
+import { lookUntil, send } from '../../office/transact.ts'
+import type { Context } from '../context.ts'
+import { genesisJson, membersText } from '../founding/genesis-text.ts'
+import { MOTION_DIGITS_MIN, SAFE_ID_DIGITS } from '../limits.ts'
+import { addressLines, requireUsableAddresses } from './addresses.ts'
+import { type Council, councilJson, councilText, outcomeText, readCouncil } from './decisions.ts'
+import { defaultHeight } from './intent.ts'
+import { requireMeant } from './short-id.ts'
+
+export interface DecideOptions extends NetworkOptions {
+  readonly timeout: number
+}
+
+export async function runGovernanceList(options: NetworkOptions, context: Context): Promise<void> {
+  await withNetwork(options, context, async (connection) => {
+    const council = await readCouncil(connection)
+    context.say(councilText(council))
+    context.end({ ok: true, ...councilJson(council) })
+  })
+}
+
+export async function runGovernanceShow(options: NetworkOptions, context: Context): Promise<void> {
+  await withNetwork(options, context, async ({ client, trust }) => {
+    const { next, height } = orFail(await client.genesis())
+    context.say(`${membersText(next)}\n\nCertified at height ${height}.`)
+    context.end({ ok: true, height, ...genesisJson(next, trust.networkId) })
+  })
+}
+
+export async function runGovernanceApprove(
+  id: string,
+  options: DecideOptions,
+  context: Context,
+): Promise<void> {
+  if (!/^[0-9a-f]+$/.test(id) || id.length < MOTION_DIGITS_MIN || id.length > 64)
+    throw usageError(
+      `give the id of a motion, or its first digits: ${MOTION_DIGITS_MIN} to 64 lower-case hexadecimal digits, as in psephos governance list`,
+    )
+  await withValidator(options, context, async (connection, validator, council) => {
+    const isNamed = (motion: OpenMotion): boolean => toHex(motion.id).startsWith(id)
+    const { decisions, motions } = await lookUntil(
+      async () => orFail(await connection.client.governance()).governance,
+      (read) => read.motions.some(isNamed),
+    )
+    const [found, ...others] = motions.filter(isNamed)
+    if (found === undefined)
+      throw new OfficeError(
+        'unknown-motion',
+        `there is no open motion whose id begins with ${id}: it was decided, it expired, or it never existed; see psephos governance list`,
+      )
+    if (others.length > 0)
+      throw new OfficeError('unknown-motion', `the ids of several motions begin with ${id}; give more digits`)
+    requireUsableAddresses(found.measure, council.genesis.at(Number.POSITIVE_INFINITY))
+    if (id.length < SAFE_ID_DIGITS) await requireMeant(id, found, connection.client, council, context)
+    else for (const line of addressLines(found.measure)) context.progress(line)
+    await confirmDelay(found.measure, council, context)
+    const unsigned = { kind: 'approval', validator: validator.publicKey, motion: found.id } as const
+    const approval = signTransaction(connection.trust.networkId, unsigned, validator.privateKey)
+    await decide(connection, approval, { ...found, decisions }, options, context)
+  })
+}
+
+/** Warns of a measure that applies later than by default, and asks at a terminal. Only an upgrade can be moved. */
+async function confirmDelay(measure: Measure, { genesis }: Council, context: Context): Promise<void> {
+  const { from } = measure
+  if (measure.kind === 'upgrade' || from <= defaultHeight(genesis.height, genesis.next)) return
+  const delay = durationText((from - genesis.height) * genesis.next.parameters.heartbeatMs)
+  context.warn(`this motion applies only from height ${from} on, in about ${delay} on a quiet network`)
+  const what =
+    'It cannot be moved, and the party that it concerns cannot be removed before then. ' +
+    "If it changes a validator's seat, no other seat can change until then."
+  if (await context.confirms([what])) return
+  throw new OfficeError('not-confirmed', 'nothing was signed. Propose the same with an earlier height')
+}
+
+/** Runs `use` with the validator's key in the home that the options name. Fails if the network does not certify that key as a validator's. */
+export async function withValidator(
+  options: NetworkOptions,
+  context: Context,
+  use: (connection: Connection, validator: Pen, council: Council) => Promise<void>,
+): Promise<void> {
+  const { home } = options
+  if (home === undefined) throw usageError('validators decide with the key in their home: give --home DIR')
+  const ask = context.passphrase(`the keys in ${home}`)
+  const { keys } = await openHome(home, ask)
+  const reason = `${home} is not the home of a validator of this network`
+  const stranger = new OfficeError('unknown-validator', reason)
+  const { validator: privateKey } = keys
+  if (privateKey === undefined) throw stranger
+  const publicKey = publicKeyOf(privateKey)
+  await withNetwork(options, context, async (connection) => {
+    const council = await readCouncil(connection)
+    if (!council.read.keys.some((key) => equalBytes(key, publicKey))) throw stranger
+    await use(connection, { publicKey, privateKey }, council)
+  })
+}
+
+/** The measure of a motion or an approval, and the number of decisions before it. */
+type Matter = Pick<OpenMotion, 'id' | 'measure'> & { readonly decisions: number }
+
+/** Sends a motion or an approval, waits until it is final, and reports the state of the motion. */
+export async function decide(
+  connection: Connection,
+  transaction: ReturnType<typeof signTransaction>,
+  { id, measure, decisions: before }: Matter,
+  { timeout }: DecideOptions,
+  context: Context,
+): Promise<void> {
+  const { validator } = transaction as TransactionOf<'motion' | 'approval'>
+  await send(connection, [transaction])
+  context.progress('sent; waiting until it is final')
+  const until = performance.now() + timeout * 1000
+  for (;;) {
+    const read = orFail(await connection.client.governance())
+    const { decisions, motions } = read.governance
+    const motion = motions.find((one) => equalBytes(one.id, id))
+    const isDecided = hasDecided(read, measure)
+    if (decisions > before && !isDecided)
+      throw new OfficeError(
+        'stale-motion',
+        'the validators decided another motion first, which ended this one; see psephos governance list, and propose it again if it is still needed',
+      )
+    if (isDecided || (motion !== undefined && hasApproved(read, motion, validator))) {
+      const council = await readCouncil(connection)
+      context.say(outcomeText(measure, id, council))
+      context.end({ ok: true, motion: toHex(id), decided: isDecided, ...councilJson(council) })
+      return
+    }
+    if (performance.now() >= until)
+      throw new OfficeError(
+        'not-final-in-time',
+        `not final within ${timeout} s, but it may still become final; see psephos governance list`,
+      )
+    await wait(LOOK_INTERVAL_MS)
+  }
+}
+
+function hasDecided({ governance, amendments }: CertifiedGovernance, measure: Measure): boolean {
+  if (measure.kind !== 'upgrade') return amendments.some((one) => isSame(one.measure, measure))
+  const { upgrade } = governance
+  return upgrade?.version === measure.version && upgrade.from === measure.from
+}
+
+function hasApproved({ keys }: CertifiedGovernance, { approvals }: OpenMotion, key: Uint8Array): boolean {
+  return approvals.some((place) => keys[place] !== undefined && equalBytes(keys[place], key))
+}

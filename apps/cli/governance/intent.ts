@@ -1,0 +1,173 @@
+/**
+ * Builds measures from what people know: a card, a name or a parameter. A measure that could never be decided is refused here, before anything is sent, with
+ * advice on what to do instead. The ledger applies its own rules later (`core/ledger/governance/measure-rules.ts`).
+ */
+
+import type { CertifiedGovernance } from '../../../client/index.ts'
+import { fromHex, listText, ok, type Refusal, type Result, refuse, toHex } from '../../../core/base/index.ts'
+import {
+  changesValidators,
+  encodeMeasure,
+  type Genesis,
+  type GenesisValidator,
+  holdersOf,
+  MAX_MEASURE_BYTES,
+  type Measure,
+  noticeBlocks,
+  OFFICES,
+  type Office,
+  type OfficeChange,
+  type Parameters,
+  type Party,
+  parametersFault,
+} from '../../../core/ledger/index.ts'
+import type { Card } from '../../../node/home/card.ts'
+import { APPROVAL_NOTICES } from '../limits.ts'
+
+/** A measure without the height at which it takes effect. */
+export type Intent =
+  | { readonly kind: 'upgrade'; readonly version: number }
+  | { readonly kind: 'offices'; readonly changes: readonly OfficeChange[] }
+  | { readonly kind: 'parameters'; readonly values: Partial<Parameters> }
+
+export type IntentRefusal = Refusal<'measure-invalid' | 'unknown-party' | 'office-missing'>
+type Intended = Result<Intent, IntentRefusal>
+
+/** An institution holds both offices: a validator also holds shares of election keys. */
+const INSTITUTION: readonly Office[] = ['validator', 'trustee']
+
+/** Builds the measure by which the owner of a card joins, or replaces the party `inPlaceOf`. `decided` is the genesis file with all decisions. */
+export function joiningOf(card: Card, inPlaceOf: string | undefined, decided: Genesis): Intended {
+  const joining = seatsOf(card)
+  const seats = joining.map(({ office, holder }) => ({
+    office,
+    holder,
+    before: holdersOf(decided, office).find(({ name }) => name === inPlaceOf),
+  }))
+  if (inPlaceOf !== undefined && seats.every(({ before }) => before === undefined))
+    return unknown(
+      inPlaceOf,
+      decided,
+      joining.map(({ office }) => office),
+    )
+  for (const { office, holder, before } of seats) {
+    const fault = seatFault(office, holder, before, decided)
+    if (fault !== undefined) return refuse('measure-invalid', fault)
+  }
+  const changes = seats.map(({ office, holder, before }) => ({
+    office,
+    ...(before && { leaving: before.publicKey }),
+    joining: holder,
+  }))
+  return ok({ kind: 'offices', changes })
+}
+
+/** Quotes a name for a command that people copy into a shell. The shell must run no part of it. */
+export function shellWord(name: string): string {
+  return /["$`\\!]/.test(name) ? `'${name.replaceAll("'", "'\\''")}'` : `"${name}"`
+}
+
+function seatsOf(card: Card): readonly { readonly office: Office; readonly holder: GenesisValidator }[] {
+  const holder = (publicKey: string, addresses: readonly string[]): GenesisValidator => ({
+    name: card.name,
+    publicKey: fromHex(publicKey) ?? new Uint8Array(0),
+    addresses,
+  })
+  if (card.office !== 'validator') return [{ office: card.office, holder: holder(card.publicKey, []) }]
+  return [
+    { office: 'validator', holder: holder(card.publicKey, card.addresses) },
+    { office: 'trustee', holder: holder(card.trustee, []) },
+  ]
+}
+
+function seatFault(
+  office: Office,
+  { name, publicKey }: Party,
+  before: Party | undefined,
+  decided: Genesis,
+): string | undefined {
+  const holders = holdersOf(decided, office)
+  const same = holders.find((holder) => toHex(holder.publicKey) === toHex(publicKey))
+  if (same !== undefined)
+    return `"${same.name}" is already ${office} with the key of this card; for a new key, "${name}" must make a new card`
+  const namesake = holders.find((holder) => holder.name === name)
+  if (namesake === undefined || namesake === before) return undefined
+  return (
+    `there already is a ${office} "${name}" with another key; if this card is for their new key, ` +
+    `add --in-place-of ${shellWord(name)}; otherwise the new ${office} needs another name`
+  )
+}
+
+/** Builds the measure by which a party leaves the given offices; by default an institution leaves as validator and trustee, others leave their one office. */
+export function leavingOf(name: string, offices: readonly Office[] | undefined, decided: Genesis): Intended {
+  const held = OFFICES.filter((office) => holdersOf(decided, office).some((holder) => holder.name === name))
+  if (held.length === 0) return unknown(name, decided, offices ?? OFFICES)
+  const isClear = held.length === 1 || held.every((office) => INSTITUTION.includes(office))
+  if (offices === undefined && !isClear)
+    return refuse('office-missing', `"${name}" is ${listText(held)}; say with --office what it gives up`)
+  const left = offices === undefined ? held : OFFICES.filter((office) => offices.includes(office))
+  const missing = left.find((office) => !held.includes(office))
+  if (missing !== undefined) return unknown(name, decided, [missing])
+  const last = left.find((office) => office !== 'trustee' && holdersOf(decided, office).length === 1)
+  if (last !== undefined)
+    return refuse('measure-invalid', `"${name}" is the last ${last}; another one must join first`)
+  const changes = left.map((office) => ({
+    office,
+    leaving: holdersOf(decided, office).find((holder) => holder.name === name)!.publicKey,
+  }))
+  return ok({ kind: 'offices', changes })
+}
+
+function unknown(
+  name: string,
+  decided: Genesis,
+  offices: readonly Office[],
+): ReturnType<typeof refuse<'unknown-party'>> {
+  const those = offices
+    .filter((office) => !(office === 'trustee' && offices.includes('validator')))
+    .map((office) => {
+      const names = holdersOf(decided, office).map((holder) => holder.name)
+      return `${office}s are ${names.length === 0 ? 'none' : names.join(', ')}`
+    })
+  return refuse('unknown-party', `nobody with the name "${name}" holds such an office; ${those.join('; ')}`)
+}
+
+export function parameterOf(name: keyof Parameters, value: number, { parameters }: Genesis): Intended {
+  const fault = parametersFault({ ...parameters, [name]: value })
+  if (fault !== undefined) return refuse('measure-invalid', fault)
+  return parameters[name] === value
+    ? refuse('measure-invalid', `${name} already is ${value}`)
+    : ok({ kind: 'parameters', values: { [name]: value } })
+}
+
+/** Returns the height of a measure that leaves the other validators time to approve it. */
+export function defaultHeight(height: number, next: Genesis): number {
+  return height + 1 + (1 + APPROVAL_NOTICES) * noticeBlocks(next)
+}
+
+/** Adds the height to a measure: the given one, or one that leaves the other validators time to approve. */
+export function scheduled(
+  intent: Intent,
+  at: number | undefined,
+  { height, amendments }: Pick<CertifiedGovernance, 'height' | 'amendments'>,
+  next: Genesis,
+): Result<Measure, IntentRefusal> {
+  const notice = noticeBlocks(next)
+  const first = height + 1 + notice
+  const from = at ?? defaultHeight(height, next)
+  if (from < first)
+    return refuse(
+      'measure-invalid',
+      `height ${from} is too early; the first possible is ${first}, and only if all others approve at once${intent.kind === 'upgrade' ? '' : '; leave out --at to give them time'}`,
+    )
+  const measure = { ...intent, from }
+  if (encodeMeasure(measure).length > MAX_MEASURE_BYTES)
+    return refuse('measure-invalid', 'the card has too many addresses; make one with one or two addresses')
+  const other = amendments.find((one) => changesValidators(one.measure) && one.measure.from > height + 1)
+  if (other !== undefined && measure.kind !== 'upgrade' && changesValidators(measure))
+    return refuse(
+      'measure-invalid',
+      `only one validator can change at a time, and another change is already decided for height ${other.measure.from}; propose this again from that height on`,
+    )
+  return ok(measure)
+}

@@ -1,0 +1,102 @@
+/** `psephos governance propose`: a validator proposes a measure, which also counts as its approval. */
+import { ok, type Result, toHex } from '../../../core/base/index.ts'
+import type { Genesis, Measure, Office, OpenMotion } from '../../../core/ledger/index.ts'
+import {
+  atStep,
+  isSame,
+  motionStep,
+  newestOf,
+  PARAMETER_NAMES,
+  RELEASE,
+  signTransaction,
+  transactionId,
+} from '../../../core/ledger/index.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { checkAge } from '../../office/founding/founding.ts'
+import type { Context } from '../context.ts'
+import { readCard } from '../founding/genesis.ts'
+import { requireUsableAddresses } from './addresses.ts'
+import { type DecideOptions, decide, withValidator } from './governance.ts'
+import { type Intent, type IntentRefusal, joiningOf, leavingOf, parameterOf, scheduled } from './intent.ts'
+
+export interface ProposeOptions extends DecideOptions {
+  /** The first height at which the measure holds. By default the other validators have time to approve. */
+  readonly at?: number
+}
+
+export async function runProposeUpgrade(
+  { protocol: version, ...options }: ProposeOptions & { readonly protocol: number },
+  context: Context,
+): Promise<void> {
+  const known = newestOf(RELEASE)
+  const intentOf = (): Result<Intent, IntentRefusal> => {
+    if (version > known)
+      context.warn(
+        `this release knows the protocol up to version ${known}: install one that knows version ${version} before height ${options.at}`,
+      )
+    return ok({ kind: 'upgrade', version })
+  }
+  await propose(intentOf, options, context)
+}
+
+export async function runProposeJoin(
+  file: string,
+  options: ProposeOptions & { readonly inPlaceOf?: string },
+  context: Context,
+): Promise<void> {
+  const card = await readCard(file)
+  orFail(checkAge(card, Date.now()))
+  await propose((decided) => joiningOf(card, options.inPlaceOf, decided), options, context)
+}
+
+export async function runProposeLeave(
+  name: string,
+  options: ProposeOptions & { readonly office?: readonly Office[] },
+  context: Context,
+): Promise<void> {
+  await propose((decided) => leavingOf(name, options.office, decided), options, context)
+}
+
+export async function runProposeParameter(
+  text: string,
+  value: number,
+  options: ProposeOptions,
+  context: Context,
+): Promise<void> {
+  const name = PARAMETER_NAMES.find((one) => one === text)
+  if (name === undefined)
+    throw usageError(`there is no parameter "${text}"; there are ${PARAMETER_NAMES.join(', ')}`)
+  await propose((decided) => parameterOf(name, value, decided), options, context)
+}
+
+async function propose(
+  intentOf: (decided: Genesis) => Result<Intent, IntentRefusal>,
+  options: ProposeOptions,
+  context: Context,
+): Promise<void> {
+  await withValidator(options, context, async (connection, validator, { read, genesis }) => {
+    const intent = orFail(intentOf(genesis.at(Number.POSITIVE_INFINITY)))
+    const measure = orFail(scheduled(intent, options.at, read, genesis.next))
+    requireUsableAddresses(measure, genesis.at(Number.POSITIVE_INFINITY))
+    const { decisions, motions } = read.governance
+    if (options.at === undefined) requireNew(measure, motions)
+    const unsigned = { kind: 'motion', validator: validator.publicKey, decisions, measure } as const
+    const step = motionStep(read, read.height + 1)
+    const motion = signTransaction(connection.trust.networkId, atStep(unsigned, step), validator.privateKey)
+    await decide(connection, motion, { id: transactionId(motion), measure, decisions }, options, context)
+  })
+}
+
+/** Refuses a proposal that differs from an open one only in its height, because the two would split the approvals. Not called with `--at`. */
+function requireNew(measure: Measure, motions: readonly OpenMotion[]): void {
+  // A party could propose its own removal for a year from now, and would have the others sent to approve that.
+  const same = motions.find(
+    ({ measure: open }) => open.from <= measure.from && isSame({ ...open, from: 0 }, { ...measure, from: 0 }),
+  )
+  if (same === undefined) return
+  const id = toHex(same.id)
+  throw new OfficeError(
+    'motion-exists',
+    `this is already proposed, from height ${same.measure.from} on; approve it with psephos governance approve ${id}, or propose another height with --at`,
+  )
+}

@@ -1,0 +1,38 @@
+/**
+ * Approvals by the first digits of an id. A validator can make two motions whose ids begin alike, let the
+ * others read the harmless one, and replace it when it has expired. The state forgets expired motions, so the
+ * command looks for them in the blocks. A person also confirms the measure.
+ */
+
+import type { Client } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import type { OpenMotion } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import type { Context } from '../context.ts'
+import { type Council, proposalLines } from './decisions.ts'
+
+/** Fails if a short id may mean another motion than this one. */
+export async function requireMeant(
+  digits: string,
+  motion: OpenMotion,
+  client: Client,
+  council: Council,
+  context: Context,
+): Promise<void> {
+  const id = toHex(motion.id)
+  const upTo = Math.max(council.read.height, motion.height)
+  const alike = orFail(await client.motionsLike(motion.id, upTo)).map(toHex)
+  if (alike.some((other) => other !== id && other.startsWith(digits)))
+    throw new OfficeError(
+      'unknown-motion',
+      `the chain has had another motion whose id begins with ${digits}, so a validator ` +
+        `may be cheating; read psephos governance list again, and give the whole id`,
+    )
+  const text = [`Motion ${id}:`, ...proposalLines(motion, council)].join('\n')
+  if (context.terminal === undefined || context.isJson) {
+    context.progress(text)
+    context.warn('a validator can make two motions whose ids begin alike; next time, give the whole id')
+  } else if (!(await context.agrees(text))) {
+    throw new OfficeError('interrupted', 'nothing was approved')
+  }
+}

@@ -1,0 +1,247 @@
+/** `psephos light sync`, `watch`, `show`: follow the chain by its headers, and trust them only for their signatures. */
+import { readdir } from 'node:fs/promises'
+import { setTimeout as wait } from 'node:timers/promises'
+import {
+  type CertifiedGenesis,
+  type Client,
+  FORK_CHARACTERS_MAX,
+  type Followed,
+  type Fork,
+  forkFile,
+  type LightHead,
+  type LightStore,
+  memoryLightStore,
+  openLightStore,
+  STALE_AFTER_MS,
+  type Trust,
+  verifyForkFile,
+} from '../../../client/index.ts'
+import { durationText, toHex } from '../../../core/base/index.ts'
+import { openLevelDatabase } from '../../../storage/index.ts'
+import { interrupted, OfficeError, ofFile, orFail } from '../../office/error.ts'
+import { makePrivateDirectory, readText, writeNewFile } from '../../office/files.ts'
+import { foundersOf, namesOf } from '../../office/names.ts'
+import { type NetworkOptions, networkOf, trustOf, withClient } from '../../office/network.ts'
+import { isoTime, pairs, table } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+import { LIGHT_WATCH_MS } from '../limits.ts'
+
+export interface LightOptions extends NetworkOptions {
+  /** The directory that keeps verified headers. Without it, nothing is kept. */
+  readonly store?: string
+  /** In days. */
+  readonly trustingPeriod?: number
+}
+
+const DAY_MS = 86_400_000
+
+export async function runLightSync(options: LightOptions, context: Context): Promise<void> {
+  await withLight(options, context, async ({ trust, store, client }) => {
+    context.progress(`following the chain from ${wordsOf(store)} on`)
+    const followed = await client.light.sync({ signal: context.signal() }).catch(interrupted)
+    await keepFork(client.light.fork(), options, context)
+    const result = orFail(followed)
+    const { head, from, peers, blocks, requests, bytes } = result
+    const now = Date.now()
+    tellDoubts(result, now, context)
+    // Peers that have sent a head may still not answer the question about names. Then keys are shown.
+    const genesis = await client.genesis()
+    const rows = peers.map(({ peer, height, time }) => [peer, height, durationText(now - time)])
+    context.say(
+      headText(head, genesis.ok ? genesis.value : foundersOf(trust), now),
+      '',
+      table([['peer', 'height', 'age'], ...rows]),
+      `\n${blocks} headers verified from height ${from} on; ${requests} requests, ${bytes} bytes.`,
+    )
+    const heads = peers.map(({ peer, height, time }) => ({ peer, height, time: isoTime(time) }))
+    const network = toHex(trust.networkId)
+    context.end({ ok: true, network, head: headJson(head), from, blocks, requests, bytes, peers: heads })
+  })
+}
+
+export async function runLightWatch(options: LightOptions, context: Context): Promise<void> {
+  const signal = context.signal()
+  await withLight(options, context, async ({ trust, client }) => {
+    let last: LightHead | undefined
+    let heads = 0
+    let trouble = ''
+    while (!signal.aborted) {
+      const followed = await client.light.sync({ signal }).catch(unlessAborted)
+      if (followed === undefined) break
+      if (!followed.ok) {
+        await keepFork(client.light.fork(), options, context)
+        const { code, detail } = followed.error
+        // After these errors, peers may come back.
+        if (code !== 'no-peer' && code !== 'untrusted-answer') orFail(followed)
+        if (detail !== trouble) context.warn(detail)
+        trouble = detail
+      } else {
+        trouble = ''
+        const { head, peers } = followed.value
+        if (head.blockId !== last?.blockId) {
+          heads++
+          last = head
+          context.progress(watchLine(head, peers.length, trust))
+        }
+      }
+      await wait(LIGHT_WATCH_MS, undefined, { signal }).catch(unlessAborted)
+    }
+    context.end({ ok: true, network: toHex(trust.networkId), heads, ...(last && { head: headJson(last) }) })
+  })
+}
+
+export async function runLightShow(
+  options: LightOptions & { readonly store: string },
+  context: Context,
+): Promise<void> {
+  const trust = await trustOf(options)
+  if ((await filesIn(options.store)) === undefined)
+    throw new OfficeError(
+      'store-missing',
+      `there is no store at ${options.store}; make one with psephos light sync --store ${options.store}`,
+    )
+  await withStore(trust, options.store, async (store) => {
+    const head = store.newest()
+    const fork = store.fork()
+    const heights = store.blocks().map(({ header }) => header.height)
+    context.say(headText(head, foundersOf(trust), Date.now()))
+    context.say(`\nKept headers: ${heights.length === 0 ? 'none, only the genesis' : heights.join(', ')}`)
+    context.say(fork === undefined ? 'No fork was found.' : forkText(fork))
+    context.end({
+      ok: fork === undefined,
+      network: toHex(trust.networkId),
+      head: { ...headJson(head), ageMs: Date.now() - head.time },
+      heights,
+      ...(fork && { fork: { height: fork.first.header.height, blocks: [fork.first.id, fork.second.id] } }),
+    })
+    if (fork !== undefined) throw new OfficeError('fork', forkText(fork))
+  })
+}
+
+export async function runLightCheck(
+  file: string,
+  options: Pick<LightOptions, 'home' | 'genesis' | 'store'>,
+  context: Context,
+): Promise<void> {
+  const trust = await trustOf(options)
+  await withStore(trust, options.store, async (store) => {
+    const checked = ofFile(file, verifyForkFile(await readText(file, FORK_CHARACTERS_MAX), trust, store))
+    const { height, blocks, signedBoth } = checked
+    context.say(
+      `The file proves a fork of "${trust.genesis.network}" at height ${height}. A quorum of its validators signed each of`,
+      '',
+      ...blocks.map((id) => `  ${id}`),
+      '',
+      `and these signed both: ${namesOf(foundersOf(trust), 'validator', signedBoth).join(', ')}.`,
+    )
+    const network = toHex(trust.networkId)
+    context.end({ ok: true, network, height, blocks, signedBoth: signedBoth.map(toHex) })
+  })
+}
+
+async function withLight(
+  options: LightOptions,
+  context: Context,
+  use: (light: {
+    readonly trust: Trust
+    readonly store: LightStore
+    readonly client: Client
+  }) => Promise<void>,
+): Promise<void> {
+  const { trust, peers } = await networkOf(options, context)
+  const { trustingPeriod } = options
+  await withStore(trust, options.store, (store) =>
+    withClient(trust, peers, context, ({ client }) => use({ trust, store, client }), {
+      store,
+      wallClock: () => Date.now(),
+      ...(trustingPeriod === undefined ? {} : { trustingPeriodMs: trustingPeriod * DAY_MS }),
+    }),
+  )
+}
+
+async function withStore(
+  trust: Trust,
+  directory: string | undefined,
+  use: (store: LightStore) => Promise<void>,
+): Promise<void> {
+  if (directory === undefined) return use(memoryLightStore(trust))
+  const files = (await filesIn(directory)) ?? []
+  if (files.length > 0 && !files.includes('CURRENT'))
+    throw new OfficeError(
+      'store-foreign',
+      `${directory} has something else in it than a store; name an empty directory, or one that does not exist yet`,
+    )
+  await makePrivateDirectory(directory)
+  const database = await openLevelDatabase(directory)
+  try {
+    await use(orFail(await openLightStore(trust, database)))
+  } finally {
+    await database.close()
+  }
+}
+
+/** Lists the files of a directory; undefined if the directory does not exist. */
+async function filesIn(directory: string): Promise<readonly string[] | undefined> {
+  return readdir(directory).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT') return undefined
+    throw new OfficeError('file-unreadable', `${directory} cannot be read as a directory (${error.code})`)
+  })
+}
+
+/** Writes the proof of a fork beside the store, or into the working directory if there is no store. An existing file is not overwritten. */
+async function keepFork(fork: Fork | undefined, { store }: LightOptions, context: Context): Promise<void> {
+  if (fork === undefined) return
+  const path = `${store?.replace(/\/+$/, '') ?? 'light'}.fork-${fork.first.header.height}.json`
+  try {
+    await writeNewFile(path, forkFile(fork), 0o644)
+    context.warn(`the proof of the fork is in ${path}; send it to the institutions of the network`)
+  } catch (error) {
+    if (!(error instanceof OfficeError) || error.code !== 'file-exists') throw error
+  }
+}
+
+function tellDoubts({ head, peers }: Followed, now: number, context: Context): void {
+  if (peers.length < 2)
+    context.warn('only one peer was asked; name a second one with --peer, so that the two can be compared')
+  if (now - head.time > STALE_AFTER_MS)
+    context.warn(
+      `the newest head is ${durationText(now - head.time)} old: either the network makes no new blocks, or these peers withhold them; ask other peers with --peer`,
+    )
+}
+
+function headText(
+  { height, time, blockId, validators }: LightHead,
+  genesis: CertifiedGenesis,
+  now: number,
+): string {
+  return pairs([
+    ['network', genesis.next.network],
+    ['height', height === 0 ? '0: only the genesis, nothing was synchronised yet' : String(height)],
+    ['time', `${isoTime(time)}, ${durationText(now - time)} ago`],
+    ['block', blockId],
+    ['validators', `${validators.length}: ${namesOf(genesis, 'validator', validators).join(', ')}`],
+  ])
+}
+
+function watchLine({ height, time, blockId }: LightHead, peers: number, { genesis }: Trust): string {
+  const witnesses = peers === 1 ? 'one peer' : `${peers} peers`
+  return `${genesis.network}  height ${height}  ${isoTime(time)}  ${blockId.slice(0, 16)}  by ${witnesses}`
+}
+
+function headJson({ height, time, blockId, validators }: LightHead): object {
+  return { height, time: isoTime(time), block: blockId, validators: validators.map(toHex) }
+}
+
+function forkText({ first, second }: Fork): string {
+  return `a quorum signed two blocks at height ${first.header.height}: ${first.id} and ${second.id}; more than a third of the validators are faulty. Ask the institutions which chain continues, then follow it with a new store`
+}
+
+function wordsOf(store: LightStore): string {
+  const { height, time } = store.newest()
+  return height === 0 ? 'the genesis file' : `height ${height} of ${isoTime(time)}`
+}
+
+function unlessAborted(error: unknown): undefined {
+  if (error instanceof Error && error.name === 'AbortError') return undefined
+  throw error
+}

@@ -1,0 +1,154 @@
+/**
+ * The file of ballots that are prepared for a load. A header names their network and election. After it come the encoded transactions, each with the length of
+ * the transaction, the length of its accelerator, the transaction and the accelerator. Numbers are little-endian.
+ *
+ * Whoever has the file can cast the ballots in it. Reading checks everything except the ballots' proofs, which the network verifies.
+ */
+import type { Refusal, Result } from '../../../core/base/index.ts'
+import {
+  assert,
+  concat,
+  concatAll,
+  equalBytes,
+  fromUtf8,
+  ok,
+  refuse,
+  utf8,
+} from '../../../core/base/index.ts'
+import { isUuid } from '../../../core/election/index.ts'
+import { decodeTransaction, MAX_TRANSACTION_BYTES } from '../../../core/ledger/index.ts'
+import { MAX_ACCELERATOR_BYTES, type OfferedTransaction } from '../../../network/index.ts'
+import { MAX_PREPARED_BALLOTS, PREPARED_UUID_BYTES_MAX } from '../limits.ts'
+
+export interface Purpose {
+  readonly networkId: Uint8Array
+  readonly uuid: string
+  readonly electionHash: Uint8Array
+}
+
+/** An array of ballots, or a list that makes each one when it is asked for. */
+export interface BallotList {
+  readonly length: number
+  at(index: number): OfferedTransaction | undefined
+  slice(from: number, to?: number): BallotList
+}
+
+export function arrayOf(list: BallotList): readonly OfferedTransaction[] {
+  return Array.from({ length: list.length }, (_, index) => list.at(index)!)
+}
+
+export interface PreparedBallots extends Purpose {
+  /** Encoded transactions with their accelerators, as views of the file's bytes. */
+  readonly ballots: BallotList
+}
+
+const MAGIC = utf8('psephos ballots 1\n')
+const HASH_BYTES = 32
+const LENGTHS_BYTES = 8
+
+/** Encodes the file piece by piece from ballots that arrive in batches, because all of them might not fit into memory. */
+export async function* encodeBallotFile(
+  purpose: Purpose,
+  count: number,
+  batches: AsyncIterable<readonly OfferedTransaction[]> | Iterable<readonly OfferedTransaction[]>,
+): AsyncGenerator<Uint8Array> {
+  let written = 0
+  yield headerOf(purpose, count)
+  for await (const batch of batches) {
+    written += batch.length
+    yield concatAll(batch.map(framed))
+  }
+  assert(written === count, 'a file has as many ballots as its header says')
+}
+
+/** Decodes a whole file. Never throws. */
+export function decodeBallotFile(bytes: Uint8Array): Result<PreparedBallots, Refusal<'ballots-malformed'>> {
+  const header = decodeHeader(bytes)
+  if (header === undefined) return malformed('it is not a file of prepared ballots')
+  const { purpose, count } = header
+  if (count > MAX_PREPARED_BALLOTS) return malformed(`${count} ballots, at most ${MAX_PREPARED_BALLOTS}`)
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+  const starts = new Float64Array(count)
+  let at = header.length
+  for (let i = 0; i < count; i++) {
+    const hasLengths = at + LENGTHS_BYTES <= bytes.length
+    const length = hasLengths ? view.getUint32(at, true) : 0
+    const beside = hasLengths ? view.getUint32(at + 4, true) : 0
+    const middle = at + LENGTHS_BYTES + length
+    const end = middle + beside
+    const isTooLong = length > MAX_TRANSACTION_BYTES || beside > MAX_ACCELERATOR_BYTES || end > bytes.length
+    if (!hasLengths || isTooLong) return malformed(`ballot ${i + 1} of ${count} is cut off or too long`)
+    const ballot = bytes.subarray(middle - length, middle)
+    const problem = problemOf(ballot, purpose)
+    if (problem !== undefined) return malformed(`ballot ${i + 1} of ${count}: ${problem}`)
+    starts[i] = at
+    at = end
+  }
+  if (at !== bytes.length) return malformed(`${bytes.length - at} bytes after the last ballot`)
+  return ok({ ...purpose, ballots: listIn(bytes, view, starts) })
+}
+
+/** The ballots whose lengths begin at `starts`. Objects for all of them would make collecting garbage a third of a load's work. */
+function listIn(bytes: Uint8Array, view: DataView, starts: Float64Array): BallotList {
+  return {
+    length: starts.length,
+    slice: (from, to) => listIn(bytes, view, starts.subarray(from, to)),
+    at: (index) => {
+      const at = starts.at(index)
+      if (at === undefined) return undefined
+      const middle = at + LENGTHS_BYTES + view.getUint32(at, true)
+      const end = middle + view.getUint32(at + 4, true)
+      const ballot = bytes.subarray(at + LENGTHS_BYTES, middle)
+      return end === middle ? { bytes: ballot } : { bytes: ballot, accelerator: bytes.subarray(middle, end) }
+    },
+  }
+}
+
+function problemOf(bytes: Uint8Array, { uuid, electionHash }: Purpose): string | undefined {
+  const transaction = decodeTransaction(bytes)
+  if (!transaction.ok) return transaction.error.detail
+  if (transaction.value.kind !== 'ballot') return `a transaction "${transaction.value.kind}"`
+  const { ballot } = transaction.value
+  return ballot.uuid === uuid && equalBytes(ballot.electionHash, electionHash)
+    ? undefined
+    : 'it is for another election than the file says'
+}
+
+function malformed(detail: string): Result<never, Refusal<'ballots-malformed'>> {
+  return refuse('ballots-malformed', detail)
+}
+
+function headerOf({ networkId, uuid, electionHash }: Purpose, count: number): Uint8Array {
+  assert(networkId.length === HASH_BYTES && electionHash.length === HASH_BYTES, 'ids have 32 bytes')
+  const name = utf8(uuid)
+  assert(name.length <= PREPARED_UUID_BYTES_MAX, 'a uuid is short')
+  const numbers = new Uint8Array(5)
+  new DataView(numbers.buffer).setUint32(0, count, true)
+  numbers[4] = name.length
+  return concat(MAGIC, networkId, electionHash, numbers, name)
+}
+
+function decodeHeader(
+  bytes: Uint8Array,
+): { readonly purpose: Purpose; readonly count: number; readonly length: number } | undefined {
+  const fixed = MAGIC.length + 2 * HASH_BYTES + 5
+  if (bytes.length < fixed || !equalBytes(bytes.subarray(0, MAGIC.length), MAGIC)) return undefined
+  const view = new DataView(bytes.buffer, bytes.byteOffset, fixed)
+  const length = fixed + view.getUint8(fixed - 1)
+  const uuid = fromUtf8(bytes.subarray(fixed, length))
+  if (bytes.length < length || uuid === undefined || !isUuid(uuid)) return undefined
+  const hash = (i: 0 | 1): Uint8Array =>
+    bytes.slice(MAGIC.length + i * HASH_BYTES, MAGIC.length + (i + 1) * HASH_BYTES)
+  return {
+    purpose: { networkId: hash(0), electionHash: hash(1), uuid },
+    count: view.getUint32(fixed - 5, true),
+    length,
+  }
+}
+
+function framed({ bytes, accelerator = new Uint8Array() }: OfferedTransaction): Uint8Array {
+  const lengths = new DataView(new ArrayBuffer(LENGTHS_BYTES))
+  lengths.setUint32(0, bytes.length, true)
+  lengths.setUint32(4, accelerator.length, true)
+  return concat(new Uint8Array(lengths.buffer), bytes, accelerator)
+}

@@ -1,0 +1,29 @@
+/** A thread that makes ballots of one election: it receives private credentials and answers with encoded transactions. */
+import { parentPort, workerData } from 'node:worker_threads'
+import { assert, unwrap } from '../../../core/base/index.ts'
+import { createAcceleratedBallot, credentialSecret } from '../../../core/election/index.ts'
+import { choiceElectionOf, decodeRecord, encodeTransaction } from '../../../core/ledger/index.ts'
+import type { OfferedTransaction } from '../../../network/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { randomChoice } from '../demo/voters.ts'
+
+export type Order = readonly string[]
+/** One ballot for each credential, as encoded transactions with their accelerators. */
+export type Made = readonly OfferedTransaction[]
+
+const port = parentPort
+const election = choiceElectionOf(unwrap(decodeRecord(workerData as Uint8Array)))
+assert(port !== null && election !== undefined, 'a thread for a frozen election')
+
+port.on('message', (credentials: Order) => {
+  const made: Made = credentials.map(ballotOf)
+  port.postMessage(made)
+})
+
+function ballotOf(credential: string): OfferedTransaction {
+  assert(election !== undefined, 'an election to vote in')
+  const secret = credentialSecret(election.uuid, credential)
+  const answers = randomChoice(election.questions, systemRandom)
+  const { ballot, accelerator } = unwrap(createAcceleratedBallot(election, secret, answers, systemRandom))
+  return { bytes: encodeTransaction({ kind: 'ballot', ballot }), accelerator }
+}

@@ -1,0 +1,195 @@
+/**
+ * Records what happens to each ballot of a load: when it was due, first submitted, accepted by a peer, and seen in a certified block.
+ *
+ * The hash of its encoding identifies a ballot in blocks, because each ballot has only one encoding.
+ */
+
+import type { FinalisedBlock } from '../../../client/index.ts'
+import { assert, sha256Hex } from '../../../core/base/index.ts'
+import type { SubmitOutcome } from '../../../network/index.ts'
+import type { BallotList } from './ballot-file.ts'
+
+export interface NoticedBlock {
+  readonly height: number
+  /** By its proposer's clock. */
+  readonly time: number
+  readonly noticedAt: number
+  readonly ballots: number
+}
+
+export type Reception = 'taken' | 'busy' | 'refused'
+
+/** The fates of all ballots that were due. A ballot is lost if a peer accepted it and no block had it by the end. */
+export interface Fates {
+  readonly offered: number
+  readonly accepted: number
+  /** By code; `known` means that the ballot was cast before this load. */
+  readonly refused: Readonly<Record<string, number>>
+  readonly finalised: number
+  readonly lost: number
+  /** Ballots that no peer has accepted or refused, although they were offered repeatedly. */
+  readonly untaken: number
+}
+
+export interface WindowFigures {
+  readonly offered: number
+  /** Ballots in blocks that were seen in the period, whenever the ballots were due. */
+  readonly finalised: number
+  readonly finalisedPerSecond: number
+  readonly blocks: number
+  readonly ballotsPerBlock: number
+  /** Ballots that were due by the end of the period and not final then. */
+  readonly behind: number
+  /** Times to finality of the ballots that were due in the period. */
+  readonly fromDue: Percentiles
+  readonly fromHandingIn: Percentiles
+}
+
+export interface Book {
+  handedIn(ballot: number, at: number): void
+  /** Interprets a peer's answer. After `busy`, the ballot must be submitted again. */
+  answered(ballot: number, outcome: SubmitOutcome, at: number): Reception
+  /** Notes that a request with the ballot got no answer, so a peer may have accepted it. */
+  unanswered(ballot: number): void
+  noticed(block: FinalisedBlock, at: number): void
+  settled(): number
+  blocks(): readonly NoticedBlock[]
+  fates(): Fates
+  window(from: number, to: number): WindowFigures
+}
+
+export function createBook(ballots: BallotList, schedule: Schedule): Book {
+  const { total } = schedule
+  assert(ballots.length >= total, 'there are as many ballots as are due')
+  /** The ballots that were submitted and are not final yet. */
+  const byHash = new Map<string, number>()
+  const [handedInAt, acceptedAt, finalAt] = [never(total), never(total), never(total)]
+  const isRefused = new Uint8Array(total)
+  const isUnsure = new Uint8Array(total)
+  const refused = new Map<string, number>()
+  const blocks: NoticedBlock[] = []
+  let finalised = 0
+  let refusedInVain = 0
+
+  const isFinal = (i: number): boolean => !Number.isNaN(finalAt[i]!)
+  return {
+    handedIn: (i, at) => {
+      if (!Number.isNaN(handedInAt[i]!)) return
+      handedInAt[i] = at
+      byHash.set(sha256Hex(ballots.at(i)!.bytes), i)
+    },
+    answered: (i, { code }, at) => {
+      // "Known" counts as accepted if the peer may have the ballot from an earlier request of this load.
+      if (code === 'accepted' || (code === 'known' && (isUnsure[i] === 1 || isFinal(i)))) {
+        if (Number.isNaN(acceptedAt[i]!)) acceptedAt[i] = at
+        return 'taken'
+      }
+      if (code === 'busy') return 'busy'
+      refused.set(code, (refused.get(code) ?? 0) + 1)
+      isRefused[i] = 1
+      if (!isFinal(i)) refusedInVain++
+      return 'refused'
+    },
+    unanswered: (i) => {
+      isUnsure[i] = 1
+    },
+    noticed: ({ height, time, transactions }, at) => {
+      let count = 0
+      for (const bytes of transactions) {
+        const hash = sha256Hex(bytes)
+        const i = byHash.get(hash)
+        if (i === undefined) continue
+        byHash.delete(hash)
+        count++
+        finalAt[i] = at
+        if (isRefused[i] === 1) refusedInVain--
+      }
+      finalised += count
+      if (count > 0) blocks.push({ height, time, noticedAt: at, ballots: count })
+    },
+    settled: () => finalised + refusedInVain,
+    blocks: () => blocks,
+    fates: () => {
+      let [accepted, lost, untaken] = [0, 0, 0]
+      for (let i = 0; i < total; i++) {
+        const isAccepted = !Number.isNaN(acceptedAt[i]!) || isFinal(i)
+        if (isAccepted) accepted++
+        if (isAccepted && !isFinal(i)) lost++
+        if (!isAccepted && isRefused[i] === 0) untaken++
+      }
+      return { offered: total, accepted, refused: Object.fromEntries(refused), finalised, lost, untaken }
+    },
+    window: (from, to) => {
+      const inside = blocks.filter(({ noticedAt }) => noticedAt >= from && noticedAt < to)
+      const ballotsInside = inside.reduce((sum, block) => sum + block.ballots, 0)
+      const [fromDue, fromHandingIn]: [number[], number[]] = [[], []]
+      let [offered, behind] = [0, 0]
+      for (let i = 0; i < total; i++) {
+        const due = schedule.dueAt(i)
+        if (due >= to) break
+        if (!(finalAt[i]! < to) && isRefused[i] === 0) behind++
+        if (due < from) continue
+        offered++
+        if (!isFinal(i)) continue
+        fromDue.push(finalAt[i]! - due)
+        // A final ballot was always submitted, even if its peer has not answered yet.
+        fromHandingIn.push(finalAt[i]! - handedInAt[i]!)
+      }
+      return {
+        offered,
+        finalised: ballotsInside,
+        finalisedPerSecond: (1000 * ballotsInside) / (to - from),
+        blocks: inside.length,
+        ballotsPerBlock: inside.length === 0 ? 0 : ballotsInside / inside.length,
+        behind,
+        fromDue: percentilesOf(fromDue),
+        fromHandingIn: percentilesOf(fromHandingIn),
+      }
+    },
+  }
+}
+
+function never(count: number): Float64Array {
+  return new Float64Array(count).fill(Number.NaN)
+}
+
+/** Times are in milliseconds of the load's clock. */
+export interface Schedule {
+  readonly total: number
+  dueAt(ballot: number): number
+  dueBy(time: number): number
+}
+
+export function evenly(startMs: number, perSecond: number, total: number): Schedule {
+  return {
+    total,
+    dueAt: (ballot) => startMs + (1000 * ballot) / perSecond,
+    dueBy: (time) =>
+      time < startMs ? 0 : Math.min(total, Math.floor(((time - startMs) * perSecond) / 1000) + 1),
+  }
+}
+
+/** Milliseconds; null if there is nothing to measure. */
+export interface Percentiles {
+  readonly p50: number | null
+  readonly p95: number | null
+  readonly p99: number | null
+  readonly max: number | null
+}
+
+export function percentilesOf(durations: readonly number[]): Percentiles {
+  const ascending = Float64Array.from(durations).sort()
+  const at = (share: number): number | null =>
+    ascending.length === 0 ? null : percentileOf(ascending, share)
+  return { p50: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) }
+}
+
+/** The smallest value that is not exceeded by at least this share of all values. */
+export function percentile(values: readonly number[], share: number): number {
+  return percentileOf(Float64Array.from(values).sort(), share)
+}
+
+function percentileOf(ascending: Float64Array, share: number): number {
+  const place = Math.ceil(share * ascending.length) - 1
+  return ascending[Math.min(ascending.length - 1, Math.max(0, place))] ?? Number.NaN
+}

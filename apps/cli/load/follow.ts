@@ -1,0 +1,55 @@
+/** Reads the blocks of a chain as they become final. */
+import type { Client, FinalisedBlock } from '../../../client/index.ts'
+import type { PeerName } from '../../../network/index.ts'
+import { intervalAfter } from '../../../node/agreement/pace.ts'
+import { type Clock, sleep } from '../../../node/clock.ts'
+import { OfficeError } from '../../office/error.ts'
+import { LOAD_ANSWER_MS, LOAD_QUIET_MS } from '../limits.ts'
+
+export interface FollowOptions {
+  readonly from: number
+  /** The shortest time between two blocks; it is longer after a full block. The client does not poll during most of it. */
+  readonly blockIntervalMs: number
+  readonly lookMs: number
+}
+
+/** The share of the time to the next block in which the client does not poll. The rest allows for clocks and intervals that vary. */
+const QUIET_SHARE = 0.6
+
+/**
+ * Calls `onBlock` with each block in order until the signal is aborted. Reads from one peer, and from another one when that peer has stopped or has no new
+ * block for some time. Fails if the network has forked; keeps polling if no peer answers.
+ */
+export async function follow(
+  { from, blockIntervalMs, lookMs }: FollowOptions,
+  { client, clock, signal }: { readonly client: Client; readonly clock: Clock; readonly signal: AbortSignal },
+  onBlock: (block: FinalisedBlock, noticedAt: number) => void,
+): Promise<void> {
+  const quietAfter = ({ transactions }: FinalisedBlock): number =>
+    QUIET_SHARE *
+    intervalAfter(transactions.length, { blockIntervalMs, heartbeatMs: Number.POSITIVE_INFINITY })
+  const quiet = new Set<PeerName>()
+  let peer: PeerName | undefined
+  const onAsk = (asked: PeerName): void => {
+    peer = asked
+  }
+  let newsAt = clock.now()
+  let next = from
+  while (!signal.aborted) {
+    const read = await client.blocks(next, { askedLast: quiet, onAsk, timeoutMs: LOAD_ANSWER_MS })
+    const noticedAt = clock.now()
+    if (!read.ok && read.error.code === 'fork') throw new OfficeError('fork', read.error.detail)
+    const blocks = read.ok ? read.value : []
+    for (const block of blocks) onBlock(block, noticedAt)
+    next += blocks.length
+    if (blocks.length > 0) newsAt = noticedAt
+    else if (peer !== undefined && noticedAt - newsAt >= LOAD_QUIET_MS) {
+      // A quiet peer is only asked if all of them are quiet.
+      if (quiet.has(peer)) quiet.clear()
+      quiet.add(peer)
+      newsAt = noticedAt
+    }
+    const last = blocks.at(-1)
+    await sleep(clock, last === undefined ? lookMs : Math.max(lookMs, quietAfter(last)), signal)
+  }
+}

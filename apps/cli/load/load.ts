@@ -1,0 +1,148 @@
+/** `psephos load run UUID`: casts prepared ballots at a fixed rate and reports what happened to them. */
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type Clock, systemClock } from '../../../node/clock.ts'
+import { OfficeError, ofFile, orFail } from '../../office/error.ts'
+import { readInput } from '../../office/files.ts'
+import { localTime } from '../../office/local-time.ts'
+import { type NetworkOptions, networkOf, withClient } from '../../office/network.ts'
+import { pairs, table } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+import { PREPARED_BYTES_MAX } from '../limits.ts'
+import { decodeBallotFile, type PreparedBallots, type Purpose } from './ballot-file.ts'
+import type { Percentiles } from './book.ts'
+import { reachTakers } from './offer.ts'
+import { purposeOf } from './prepare.ts'
+import { ballotsNeeded, type LoadOutcome, runLoad } from './run.ts'
+import { spareProcessors } from './sparing.ts'
+
+export interface LoadRunOptions extends NetworkOptions {
+  readonly ballots: string
+  /** Ballots at the start of the file to skip. */
+  readonly skip: number
+  /** Ballots per second. */
+  readonly rate: number
+  readonly seconds: number
+  readonly warmUp: number
+  readonly settle: number
+}
+
+/** The system's clock with a resolution finer than a millisecond; it never goes back. */
+export const steadyClock: Clock = { ...systemClock, now: () => performance.timeOrigin + performance.now() }
+
+/** Casts the ballots; fails with `ballots-lost` if an accepted ballot did not become final in time. */
+export async function runLoadRun(uuid: string, options: LoadRunOptions, context: Context): Promise<void> {
+  const signal = context.signal()
+  await spareProcessors()
+  const { ballots, ...purpose } = await readBallots(uuid, options)
+  const { trust, peers } = await networkOf(options, context)
+  const outcome = await withClient(trust, peers, context, async ({ client, transport }) => {
+    const { record, height } = orFail(await client.election(uuid))
+    const { blockIntervalMs } = orFail(await client.genesis()).next.parameters
+    requirePurpose(purpose, record, trust.networkId, options)
+    const takers = await reachTakers(transport, peers, context)
+    context.progress(`load: ${ballots.length} ballots, ${options.rate} a second, over ${takers.length} peers`)
+    return runLoad(
+      { ...options, ballots },
+      { client, takers, height, blockIntervalMs },
+      { clock: steadyClock, signal },
+      (book, due) => context.progress(`load: ${due} due, ${book.settled()} final or refused`),
+    )
+  })
+  if (signal.aborted)
+    throw new OfficeError('interrupted', 'stopped on request; accepted ballots still become final')
+  report(uuid, options, outcome, context)
+}
+
+async function readBallots(uuid: string, options: LoadRunOptions): Promise<PreparedBallots> {
+  const { ballots: path, skip, rate } = options
+  const read = ofFile(path, decodeBallotFile(await readInput(path, PREPARED_BYTES_MAX)))
+  const { ballots, ...purpose } = read
+  if (purpose.uuid !== uuid)
+    throw new OfficeError('wrong-election', `the ballots in ${path} are for election ${purpose.uuid}`)
+  const needed = ballotsNeeded(options)
+  if (ballots.length < skip + needed)
+    throw new OfficeError(
+      'too-few-ballots',
+      `${path} has ${ballots.length} ballots, but ${rate} a second need ${needed}${skip > 0 ? ` after the first ${skip}` : ''}; prepare more, or lower --rate or --seconds`,
+    )
+  return { ...purpose, ballots: ballots.slice(skip, skip + needed) }
+}
+
+function requirePurpose(
+  purpose: Purpose,
+  record: ElectionRecord,
+  networkId: Uint8Array,
+  { ballots: path, warmUp, seconds }: LoadRunOptions,
+): void {
+  const here = purposeOf(record, networkId)
+  if (!equalBytes(purpose.networkId, here.networkId))
+    throw new OfficeError('wrong-network', `${path} is for network ${toHex(purpose.networkId)}`)
+  if (!equalBytes(purpose.electionHash, here.electionHash))
+    throw new OfficeError(
+      'wrong-election',
+      `the ballots in ${path} do not fit the questions or the key of this election; prepare them again`,
+    )
+  const { uuid, opensAt, closesAt } = record.draft
+  if (record.phase === 'frozen')
+    throw new OfficeError('not-open', `election ${uuid} opens on ${localTime(opensAt)}`)
+  if (record.phase !== 'open')
+    throw new OfficeError('not-open', `election ${uuid} is in phase ${record.phase}`)
+  if (Date.now() + 1000 * (warmUp + seconds) >= closesAt)
+    throw new OfficeError('closes-too-soon', `election ${uuid} already closes on ${localTime(closesAt)}`)
+}
+
+function report(uuid: string, options: LoadRunOptions, outcome: LoadOutcome, context: Context): void {
+  const { fates, window, shares } = outcome
+  const refusals = Object.entries(fates.refused).map(([code, count]) => `${count} ${code}`)
+  const busy = shares.reduce((sum, share) => sum + share.busy, 0)
+  const unanswered = shares.reduce((sum, share) => sum + share.unanswered, 0)
+  context.say(
+    pairs([
+      ['offered', `${fates.offered} ballots, ${options.rate} a second`],
+      ['accepted', `${fates.accepted}`],
+      ['refused', refusals.join(', ') || '0'],
+      ['busy', `${busy} times a peer was too busy for a ballot, ${unanswered} times it did not answer`],
+      ['finalised', `${fates.finalised}`],
+      ['lost', `${fates.lost} accepted and not final ${options.settle} s after the last was due`],
+      ['untaken', `${fates.untaken}`],
+      [
+        'in the window',
+        `${window.finalisedPerSecond.toFixed(1)} finalised a second over ${options.seconds} s, ${window.ballotsPerBlock.toFixed(1)} ballots a block, ${window.behind} due and not final at its end`,
+      ],
+    ]),
+  )
+  const row = (name: string, { p50, p95, p99, max }: Percentiles): readonly (string | number)[] => [
+    name,
+    ...[p50, p95, p99, max].map((ms) => (ms === null ? '-' : Math.round(ms))),
+  ]
+  context.say(
+    `\n${table([
+      ['milliseconds to finality', 'p50', 'p95', 'p99', 'max'],
+      row('from when it was due', window.fromDue),
+      row('from handing it in', window.fromHandingIn),
+    ])}`,
+  )
+  const columns = ['handedIn', 'taken', 'refused', 'busy', 'unanswered'] as const
+  context.say(
+    `\n${table([
+      ['peer', 'handed in', 'taken', 'refused', 'busy', 'unanswered'],
+      ...shares.map((share) => [share.peer, ...columns.map((column) => share[column])]),
+    ])}`,
+  )
+  const { seconds, rate, warmUp } = options
+  const isOk = fates.lost === 0 && fates.finalised > 0
+  context.end({
+    ok: isOk,
+    election: uuid,
+    rate,
+    ...fates,
+    busy,
+    unanswered,
+    window: { seconds, warmUp, ...window },
+    peers: shares,
+  })
+  if (fates.lost > 0)
+    throw new OfficeError('ballots-lost', `${fates.lost} of ${fates.accepted} ballots taken were not final`)
+  if (!isOk) throw new OfficeError('nothing-finalised', 'no ballot became final; the codes above say why')
+}

@@ -1,0 +1,85 @@
+/** `psephos load prepare UUID`: makes the ballots of a load beforehand, so that this work does not distort the measurement. */
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import type { OfferedTransaction } from '../../../network/index.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import { readBytesAs, writeNewFileOf } from '../../office/files.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../office/limits.ts'
+import { type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { readCredentials } from '../../office/voters/credentials-file.ts'
+import type { Context } from '../context.ts'
+import { LOAD_PROGRESS_MS, MAX_PREPARED_BALLOTS } from '../limits.ts'
+import { encodeBallotFile, type Purpose } from './ballot-file.ts'
+import { makeBallots } from './ballot-makers.ts'
+
+export interface LoadPrepareOptions extends NetworkOptions {
+  readonly credentials: string
+  readonly count?: number
+  readonly out: string
+}
+
+export async function runLoadPrepare(
+  uuid: string,
+  options: LoadPrepareOptions,
+  context: Context,
+): Promise<void> {
+  const { out } = options
+  const signal = context.signal()
+  const { record, purpose } = await withNetwork(options, context, async ({ client, trust }) => {
+    const { record } = orFail(await client.election(uuid))
+    return { record, purpose: purposeOf(record, trust.networkId) }
+  })
+  const credentials = await firstCredentials(options)
+  const total = credentials.length
+  const began = performance.now()
+  const tell = (done: number): void => context.progress(`ballots: ${done} of ${total} made`)
+  const made = told(makeBallots(record, credentials), tell, signal)
+  await writeNewFileOf(out, encodeBallotFile(purpose, total, made), 0o600)
+  const seconds = (performance.now() - began) / 1000
+  context.say(
+    `${out}: ${total} ballots for election ${uuid}, made in ${seconds.toFixed(1)} s. Anybody who has this file can cast them:\n\n  psephos load run ${uuid} --ballots ${out} --rate N --seconds S ...`,
+  )
+  context.end({ ok: true, election: uuid, ballots: total, out, seconds: Math.round(1000 * seconds) / 1000 })
+}
+
+/** The purpose of ballots for this election; fails if the election is not frozen yet. */
+export function purposeOf({ draft, electionHash, phase }: ElectionRecord, networkId: Uint8Array): Purpose {
+  if (electionHash === undefined)
+    throw new OfficeError(
+      'not-open',
+      `election ${draft.uuid} is still in phase ${phase}; prepare ballots once it has its key and its roll`,
+    )
+  return { networkId, uuid: draft.uuid, electionHash }
+}
+
+async function firstCredentials({
+  credentials: path,
+  count,
+}: LoadPrepareOptions): Promise<readonly string[]> {
+  const read = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)
+  const there = read.length
+  const wanted = count ?? Math.min(there, MAX_PREPARED_BALLOTS)
+  if (wanted > there)
+    throw new OfficeError(
+      'too-few-credentials',
+      `${path} has ${there} credentials, but ${wanted} ballots need one each; lower --count, or use a file with more credentials`,
+    )
+  return read.slice(0, wanted).map(({ credential }) => credential)
+}
+
+async function* told(
+  batches: AsyncIterable<readonly OfferedTransaction[]>,
+  tell: (done: number) => void,
+  signal: AbortSignal,
+): AsyncGenerator<readonly OfferedTransaction[]> {
+  let done = 0
+  let toldAt = performance.now()
+  for await (const batch of batches) {
+    if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request; no file is left')
+    done += batch.length
+    yield batch
+    if (performance.now() - toldAt < LOAD_PROGRESS_MS) continue
+    toldAt = performance.now()
+    tell(done)
+  }
+  tell(done)
+}

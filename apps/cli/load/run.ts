@@ -1,0 +1,84 @@
+/** Runs one load: submits ballots when they are due, follows the chain meanwhile, and returns the figures. */
+import type { Client } from '../../../client/index.ts'
+import { type Clock, sleep } from '../../../node/clock.ts'
+import { LOAD_LOOK_MS, LOAD_PROGRESS_MS } from '../limits.ts'
+import type { BallotList } from './ballot-file.ts'
+import { type Book, createBook, evenly, type Fates, type WindowFigures } from './book.ts'
+import { follow } from './follow.ts'
+import { offer, type Share, type Taker } from './offer.ts'
+
+export interface Load {
+  readonly ballots: BallotList
+  /** Ballots per second. */
+  readonly rate: number
+  /** The length of the warm-up in seconds; the measured window follows it and lasts `seconds`. */
+  readonly warmUp: number
+  readonly seconds: number
+  /** Seconds that ballots may take to become final after the last one was due. */
+  readonly settle: number
+}
+
+export interface LoadNetwork {
+  readonly client: Client
+  readonly takers: readonly Taker[]
+  /** A height that is already final. The client reads blocks from the next one on. */
+  readonly height: number
+  readonly blockIntervalMs: number
+}
+
+export interface LoadOutcome {
+  readonly fates: Fates
+  readonly window: WindowFigures
+  readonly shares: readonly Share[]
+  readonly book: Book
+}
+
+export function ballotsNeeded({ rate, warmUp, seconds }: Omit<Load, 'ballots' | 'settle'>): number {
+  return Math.ceil(rate * (warmUp + seconds))
+}
+
+const SETTLE_LOOK_MS = 50
+
+/** Runs a load until all ballots are final or refused, or until the time to settle is over. If the signal is aborted, it returns early and without an error. */
+export async function runLoad(
+  load: Load,
+  network: LoadNetwork,
+  { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
+  onProgress: (book: Book, due: number) => void,
+): Promise<LoadOutcome> {
+  const { ballots, rate, warmUp, seconds, settle } = load
+  const start = clock.now() + LOAD_LOOK_MS
+  const schedule = evenly(start, rate, Math.min(ballots.length, ballotsNeeded(load)))
+  const book = createBook(ballots, schedule)
+  const [from, to] = [start + 1000 * warmUp, start + 1000 * (warmUp + seconds)]
+  const stop = new AbortController()
+  const until = AbortSignal.any([signal, stop.signal])
+  const end = async (): Promise<void> => {
+    let toldAt = clock.now()
+    while (!until.aborted && clock.now() < to + 1000 * settle) {
+      if (clock.now() >= to && book.settled() === schedule.total) break
+      if (clock.now() - toldAt >= LOAD_PROGRESS_MS) {
+        toldAt = clock.now()
+        onProgress(book, schedule.dueBy(toldAt))
+      }
+      await sleep(clock, SETTLE_LOOK_MS, until)
+    }
+    stop.abort()
+  }
+  const following = follow(
+    { from: network.height + 1, blockIntervalMs: network.blockIntervalMs, lookMs: LOAD_LOOK_MS },
+    { client: network.client, clock, signal: until },
+    book.noticed,
+  )
+  try {
+    const { takers } = network
+    const [shares] = await Promise.all([
+      offer({ ballots, schedule, takers, book }, { clock, signal: until }),
+      following,
+      end(),
+    ])
+    return { fates: book.fates(), window: book.window(from, to), shares, book }
+  } finally {
+    stop.abort()
+  }
+}

@@ -1,0 +1,33 @@
+#!/usr/bin/env node
+/** The executable `psephos`. Scripts often ask for its version, so that does not load the commands. */
+import { readFileSync, writeSync } from 'node:fs'
+
+/** Reads the version from package.json, which is two folders above both the source and the built program. */
+function version(): string {
+  try {
+    const { name, version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
+    return name === 'psephos' ? String(version) : 'unknown'
+  } catch {
+    return 'unknown'
+  }
+}
+
+const [first, ...others] = process.argv.slice(2)
+if ((first === '--version' || first === '-V') && others.length === 0) print(`${version()}\n`)
+else void run()
+
+async function run(): Promise<void> {
+  const threads =
+    first === 'audit' ? (await import('./auditing/head-start.ts')).startEarly(others) : undefined
+  const { runProcess } = await import('./process.ts')
+  await runProcess(version(), threads)
+}
+
+/** Writes a line without the streams of Node.js, which take longer to load than the rest. */
+function print(line: string): void {
+  try {
+    writeSync(1, line)
+  } catch {
+    // Nobody reads it.
+  }
+}

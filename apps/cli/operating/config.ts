@@ -1,0 +1,99 @@
+/** `psephos config check` and `psephos config show`: check and show a node's settings. */
+import { present } from '../../../core/base/index.ts'
+import { NodeError } from '../../../node/error.ts'
+import { settingsPath } from '../../../node/home/home.ts'
+import type { CheckedSettings, SettingFault } from '../../../node/home/settings.ts'
+import {
+  checkSettings,
+  describeSetting,
+  faultText,
+  inForce,
+  SETTING_NAMES,
+} from '../../../node/home/settings.ts'
+import { readHttpToken } from '../../../node/keys/keys.ts'
+import { MAX_SETTINGS_CHARACTERS } from '../../../node/limits.ts'
+import { readCertificate } from '../../../node/web/index.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
+import { readInput } from '../../office/files.ts'
+import { indent } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+
+/** A character of UTF-8 has up to four bytes. */
+const SETTINGS_BYTES_MAX = 4 * MAX_SETTINGS_CHARACTERS
+
+export async function runConfigCheck(
+  given: string | undefined,
+  { home }: { readonly home?: string },
+  context: Context,
+): Promise<void> {
+  if ((given === undefined) === (home === undefined)) throw usageError('give --home DIR, or a file')
+  const file = given ?? settingsPath(home ?? '')
+  const checked = checkSettings(await readInput(file, SETTINGS_BYTES_MAX))
+  const faults =
+    home === undefined ? checked.faults : [...checked.faults, ...(await faultsOfFiles(home, checked))]
+  for (const fault of faults) context.say(faultText(fault, file))
+  context.end({ ok: faults.length === 0, file, faults })
+  if (faults.length > 0)
+    throw new OfficeError(
+      'settings-invalid',
+      `${faults.length === 1 ? 'one fault' : `${faults.length} faults`} in ${file}; correct it: a node does not start with this file, and a running node keeps its present settings`,
+    )
+  context.say(`${file}: all is well`)
+}
+
+/** Checks the files that the settings name. Relative paths start at the home. */
+async function faultsOfFiles(
+  directory: string,
+  { settings, lineOf }: CheckedSettings,
+): Promise<readonly SettingFault[]> {
+  const faultAt = (path: readonly string[], reason: string): SettingFault =>
+    present({ setting: path.join('.'), line: lineOf(path), reason })
+  if (settings === undefined) return []
+  const { pages } = settings
+  const certificate = pages === undefined ? undefined : await readCertificate(directory, pages)
+  const faults =
+    certificate?.ok === false ? [faultAt(['pages', certificate.error.code], certificate.error.detail)] : []
+  try {
+    await readHttpToken({ directory, settings })
+    return faults
+  } catch (error) {
+    if (!(error instanceof NodeError)) throw error
+    return [faultAt(['httpTokenFile'], error.message), ...faults]
+  }
+}
+
+/** Prints every setting of a home with its effective value. Of files with secrets it prints only the path. */
+export async function runConfigShow({ home }: { readonly home: string }, context: Context): Promise<void> {
+  const file = settingsPath(home)
+  const { settings, faults, lineOf } = checkSettings(await readInput(file, SETTINGS_BYTES_MAX))
+  if (settings === undefined)
+    throw new OfficeError(
+      'settings-invalid',
+      `${faults.map((fault) => faultText(fault, file)).join('; ')}: correct the file`,
+    )
+  const values = inForce(settings)
+  const shown = SETTING_NAMES.map((name) => ({
+    name,
+    value: values[name] ?? null,
+    isDefault: lineOf([name]) === undefined,
+    description: describeSetting(name),
+  }))
+  for (const { name, value, isDefault, description } of shown)
+    context.say(`${entryText(name, value)}${isDefault ? '  (default)' : ''}\n${indent(description)}`)
+  const byName = Object.fromEntries(shown.map(({ name, ...setting }) => [name, setting]))
+  context.end({ ok: true, file, settings: byName })
+}
+
+function valueText(value: unknown): string {
+  if (value === null) return 'not set'
+  if (!Array.isArray(value)) return String(value)
+  return value.length === 0 ? 'none' : value.join(' ')
+}
+
+/** A name with its value. The fields of an object get a line each. */
+function entryText(name: string, value: unknown): string {
+  if (value === null || typeof value !== 'object' || Array.isArray(value))
+    return `${name}: ${valueText(value)}`
+  const fields = Object.entries(value).map(([field, inner]) => indent(entryText(field, inner)))
+  return [`${name}:`, ...fields].join('\n')
+}

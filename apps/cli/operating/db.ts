@@ -1,0 +1,75 @@
+/** `psephos db check`, `db stat` and `db compact`: commands for the database of a home whose daemon is stopped. */
+import { megabytes } from '../../../core/base/index.ts'
+import type { DatabaseFigures } from '../../../node/backup/upkeep.ts'
+import { checkDatabase, compactDatabase, databaseFigures, mendText } from '../../../node/backup/upkeep.ts'
+import { readHome } from '../../../node/home/home.ts'
+import { OfficeError } from '../../office/error.ts'
+import { slowProgress } from '../../office/prompter.ts'
+import { pairs } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+import { requireOwner } from './owner.ts'
+
+export interface DbOptions {
+  readonly home: string
+}
+
+/** Reads the whole database. If it is inconsistent, fails with all faults and names the command that repairs them. */
+export async function runDbCheck(options: DbOptions, context: Context): Promise<void> {
+  await requireOwner(options.home)
+  const home = await readHome(options.home)
+  const { height, faults, count } = await checkDatabase(home, { onHeight: heightsTo(context) })
+  if (count > 0) {
+    const rest = count > faults.length ? [`and ${count - faults.length} more`] : []
+    if (count > 1) context.say([...faults, ...rest].join('\n'))
+    const what = count === 1 ? `: ${faults[0]}` : ` in ${count} places`
+    const detail = `the database is damaged${what}; ${mendText(home)}`
+    context.end({ ok: false, height, count, faults, error: { code: 'storage-damaged', detail } })
+    throw new OfficeError('storage-damaged', detail)
+  }
+  context.say(
+    `The database is sound up to height ${height}: each block follows the one before and is signed by a quorum, the indexes are complete, and the state matches its root.`,
+  )
+  context.end({ ok: true, height })
+}
+
+export function heightsTo(context: Context): (height: number, total: number) => void {
+  const tell = slowProgress(context)
+  return (height, total) => tell(() => `checked ${height} of ${total} blocks`)
+}
+
+const KIND_NAMES: Readonly<Record<keyof DatabaseFigures['kinds'], string>> = {
+  blocks: 'blocks',
+  certificates: 'certificates',
+  transactionIndex: 'index of transactions',
+  electionIndex: 'index of elections',
+  state: 'state: boards, rolls, ceremonies',
+}
+
+export async function runDbStat(options: DbOptions, context: Context): Promise<void> {
+  await requireOwner(options.home)
+  const figures = await databaseFigures(await readHome(options.home))
+  const { bytes, kinds, height, elections, ballots, growth } = figures
+  const rows: (readonly [string, string])[] = [
+    ['height', String(height)],
+    ['elections', String(elections)],
+    ['ballots', String(ballots)],
+    ['on disk', megabytes(bytes)],
+    ...Object.entries(KIND_NAMES).map(
+      ([kind, name]) => [`  ${name}`, megabytes(kinds[kind as keyof typeof kinds])] as const,
+    ),
+  ]
+  if (growth !== undefined)
+    rows.push(['growth', `${megabytes(growth.bytesPerDay)} a day in the last ${growth.days.toFixed(1)} days`])
+  context.say(pairs(rows))
+  context.end({ ok: true, ...figures })
+}
+
+export async function runDbCompact(options: DbOptions, context: Context): Promise<void> {
+  await requireOwner(options.home)
+  const home = await readHome(options.home)
+  context.progress('compacting: some seconds a gigabyte')
+  const { before, after } = await compactDatabase(home)
+  const freed = Math.max(0, before - after)
+  context.say(`${megabytes(freed)} are free again: ${megabytes(before)} before, ${megabytes(after)} now.`)
+  context.end({ ok: true, before, after, freed })
+}

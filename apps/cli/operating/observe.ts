@@ -1,0 +1,75 @@
+/** `psephos start --observe`: runs a full node without a vote. It needs a genesis file and the address of any node. */
+import { toHex } from '../../../core/base/index.ts'
+import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
+import { NodeError } from '../../../node/error.ts'
+import type { Home } from '../../../node/home/home.ts'
+import { createObserverHome, exists, genesisPath, openHome, settingsPath } from '../../../node/home/home.ts'
+import type { AskPassphrase } from '../../../node/keys/keys.ts'
+import { MAX_PEER_ADDRESSES } from '../../../node/limits.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { OfficeError, ofFile, usageError } from '../../office/error.ts'
+import { readInput } from '../../office/files.ts'
+import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
+import type { Context } from '../context.ts'
+import { freePorts } from '../ports.ts'
+
+export interface ObserveOptions {
+  readonly home: string
+  readonly genesis?: string
+  readonly peer?: readonly string[]
+  readonly listen?: readonly string[]
+  readonly name?: string
+}
+
+/** Refuses options that create a home. Only a node without a vote may create its home at the start. */
+export function refuseObserveOptions({ genesis, peer, listen, name }: ObserveOptions): void {
+  for (const [option, value] of Object.entries({ genesis, peer, listen, name }))
+    if (value !== undefined)
+      throw usageError(`--${option} is for --observe; a validator has this in its home`)
+}
+
+/** Opens the home of an observer, or creates one with a new network key and the settings from the options. Reads no other key. */
+export async function openObserver(
+  options: ObserveOptions,
+  context: Context,
+  ask?: AskPassphrase,
+): Promise<Home> {
+  const { peer = [] } = options
+  const file = options.genesis === undefined ? undefined : await readInput(options.genesis, GENESIS_BYTES_MAX)
+  if ((await exists(genesisPath(options.home))) || (await exists(settingsPath(options.home)))) {
+    if (options.listen !== undefined || options.name !== undefined)
+      throw usageError(`${options.home} exists; change name and addresses in ${settingsPath(options.home)}`)
+  } else {
+    if (file === undefined)
+      throw new NodeError(
+        'home-missing',
+        `there is no home at ${options.home} yet; the first start needs --genesis FILE, and also --peer MULTIADDR if the genesis file has no addresses`,
+      )
+    await createHome(options, file)
+    context.progress(`made ${options.home} with a network key of its own: it has no vote`)
+  }
+  const home = await openHome(options.home, ask, 'network key')
+  if (file !== undefined && toHex(networkIdOf(file)) !== toHex(home.networkId))
+    throw new NodeError(
+      'wrong-network',
+      `${options.home} belongs to network ${toHex(home.networkId)}, but ${options.genesis} is the genesis file of network ${toHex(networkIdOf(file))}; give another --home`,
+    )
+  const peers = new Set([...home.settings.peers, ...peer])
+  if (peers.size > MAX_PEER_ADDRESSES)
+    throw usageError(`${peers.size} peers are too many; name a few, at most ${MAX_PEER_ADDRESSES}`)
+  if (peers.size === 0 && home.genesis.validators.every(({ addresses }) => addresses.length === 0))
+    throw new OfficeError('no-peer', 'the genesis file names no addresses: give that of any node with --peer')
+  return home
+}
+
+async function createHome(options: ObserveOptions, genesisFile: Uint8Array): Promise<void> {
+  ofFile(options.genesis ?? '', parseGenesis(genesisFile))
+  const listen = options.listen ?? [`/ip4/0.0.0.0/tcp/${(await freePorts(1))[0]}`]
+  const settings = {
+    name: options.name ?? 'observer',
+    listen: [...listen],
+    peers: [...(options.peer ?? [])],
+    logLevel: 'info' as const,
+  }
+  await createObserverHome(options.home, { genesisFile, settings }, systemRandom)
+}

@@ -1,0 +1,148 @@
+/** A node's report as text: first what the node does and which nodes it is waiting for, then tables. */
+
+import { proposerOf } from '../../../consensus/index.ts'
+import { durationText, listText } from '../../../core/base/index.ts'
+import { risksText } from '../../office/risks.ts'
+import { count, isoTime, pairs, table } from '../../office/text.ts'
+import type { Report } from './report.ts'
+
+export function reportText(report: Report): string {
+  const parts = [
+    words(report),
+    '',
+    pairs([
+      ['health', healthLine(report)],
+      ['network', `${report.network} (${report.networkId})`],
+      ['height', `${report.height}, ${isoTime(report.blockTime)}`],
+      ['block', report.blockId],
+      ['state root', report.stateRoot],
+      ['protocol', protocolText(report.protocol)],
+      ['proofs verified', proofsLine(report)],
+      ['peer id', report.peerId],
+      ['addresses', report.addresses.join(' ')],
+      ['pool', `${report.pool.transactions} transactions, ${report.pool.verifying} being verified`],
+      ['elections', electionsLine(report)],
+    ]),
+    '',
+    validatorsTable(report),
+  ]
+  const risks = risksText(report.protocol.version)
+  if (risks !== undefined) parts.push('', `At risk: ${risks}`)
+  const rounds = roundsTable(report)
+  if (rounds !== undefined) parts.push('', rounds)
+  const contradictions = report.validators.flatMap(contradictionLine)
+  if (contradictions.length > 0) parts.push('', ...contradictions)
+  if (report.waitingElections.length > 0)
+    parts.push(
+      '',
+      table([
+        ['election', 'phase', 'waits for its trustees'],
+        ...report.waitingElections.map(({ uuid, phase, waiting }) => [uuid, phase, waiting]),
+      ]),
+    )
+  if (report.peers.length > 0)
+    parts.push(
+      '',
+      table([
+        ['peer', 'height', 'address'],
+        ...report.peers.map(({ id, height, addresses }) => [
+          id,
+          height === undefined ? '?' : `${height}`,
+          addresses[0] ?? '',
+        ]),
+      ]),
+    )
+  return parts.join('\n')
+}
+
+function contradictionLine({ name, contradiction }: Report['validators'][number]): readonly string[] {
+  if (contradiction === undefined) return []
+  const { kind, height, round, since } = contradiction
+  return [
+    `${name} contradicted itself at height ${height}, round ${round} (two different statements of kind ${kind}); on the chain since height ${since}`,
+  ]
+}
+
+/** Says what the node does, and whom or what it waits for. */
+export function words(report: Report): string {
+  const age = Math.max(0, (report.now - report.blockTime) / 1000).toFixed(1)
+  const role = report.isTrustee ? `${report.role} and trustee` : report.role
+  const clients = report.clients === 0 ? '' : ` and ${count(report.clients, 'client')}`
+  const health = `${report.name} (${role}) is ${healthLine(report)}.`
+  const where = `${health} It stands at height ${report.height}, finalised ${age} s ago, with ${count(report.peers.length, 'peer')}${clients}`
+  const doing = report.isCatchingUp
+    ? 'It is catching up with the others and signs nothing yet.'
+    : report.consensus === undefined
+      ? 'It signs nothing at this moment.'
+      : `At height ${report.consensus.height} it is in round ${report.consensus.round}, ${report.consensus.phase.replaceAll('-', ' ')}.`
+  return [`${where}. ${doing}`, ...amissLines(report)].join('\n')
+}
+
+/** Lists problems, one per line; the one that the node waits for comes first. */
+export function amissLines({ waiting, situations }: Report): readonly string[] {
+  const others = situations.filter(({ text }) => text !== waiting).map(({ text }) => `Note: ${text}`)
+  return waiting === undefined ? others : [`It waits: ${waiting}`, ...others]
+}
+
+function validatorsTable({ validators }: Report): string {
+  return table([
+    ['validator', 'last heard', 'with', 'its node stands at'],
+    ...validators.map(({ name, isSelf, isSilent, lastHeard, standsAt }) => [
+      `${name}${isSelf ? ' (this node)' : isSilent ? ' (silent)' : ''}`,
+      lastHeard === undefined ? (isSelf ? '' : 'never') : `${(lastHeard.agoMs / 1000).toFixed(1)} s ago`,
+      lastHeard === undefined
+        ? ''
+        : `${lastHeard.kind} of height ${lastHeard.height}, round ${lastHeard.round}`,
+      standsAt === undefined ? '' : `${standsAt}`,
+    ]),
+  ])
+}
+
+export function roundsTable({ consensus, validators }: Report): string | undefined {
+  const n = validators.length
+  if (consensus === undefined || consensus.rounds.length === 0 || n === 0) return undefined
+  const name = (index: number): string => validators[index]?.name ?? `validator ${index}`
+  const who = (said: readonly number[]): string => {
+    if (said.length === n) return 'all'
+    const missing = validators.map(({ index }) => index).filter((index) => !said.includes(index))
+    return said.length > n / 2 ? `all but ${listText(missing.map(name))}` : listText(said.map(name)) || '-'
+  }
+  return table([
+    [`round of height ${consensus.height}`, 'proposer', 'prepared', 'committed', 'asked for it'],
+    ...consensus.rounds.map(({ round, proposal, prepares, commits, roundChanges }) => [
+      `${round}`,
+      `${name(proposerOf(consensus.height, round, n))}${proposal === undefined ? ' (no proposal)' : ''}`,
+      who(prepares),
+      who(commits),
+      round === 0 ? '' : who(roundChanges),
+    ]),
+  ])
+}
+
+/** Whether the node is ready and, if not, which checks fail. */
+export function healthLine({ checks }: Report): string {
+  const failing = checks.filter(({ ok }) => !ok).map(({ name }) => name)
+  return failing.length === 0 ? 'ready' : `not ready: ${failing.join(', ')}`
+}
+
+function proofsLine({ proofsVerifiedTo, height }: Report): string {
+  const left = height - proofsVerifiedTo
+  return left <= 0
+    ? 'all, by this node'
+    : `up to height ${proofsVerifiedTo}; those of ${left} more certified blocks are being verified`
+}
+
+export function electionsLine({ elections }: Report): string {
+  const present = Object.entries(elections).filter(([, count]) => count > 0)
+  return present.map(([phase, count]) => `${count} ${phase}`).join(', ') || 'none'
+}
+
+export function protocolText({ version, knownTo, upgrade }: Report['protocol']): string {
+  const now = `version ${version}; this node knows up to version ${knownTo}`
+  if (upgrade === undefined) return now
+  const { version: next, from, blocksLeft, aboutMs, isKnown } = upgrade
+  const then = `version ${next} from height ${from} on, in ${blocksLeft} blocks, about ${durationText(aboutMs)}`
+  return isKnown
+    ? `${now}; ${then}`
+    : `${now}; ${then}: THIS NODE WILL STOP THERE unless a release that knows version ${next} is installed`
+}

@@ -1,0 +1,113 @@
+/** The report of a node about itself: how commands request and read it. Nothing in it is certified. */
+import * as z from 'zod'
+import type { HeightReport } from '../../../consensus/index.ts'
+import { concatAll, fromJson } from '../../../core/base/index.ts'
+import type { Transport } from '../../../network/index.ts'
+import type { Diagnostics } from '../../../node/diagnostics.ts'
+import { listOf, recordOf } from '../../office/long-lists.ts'
+
+export type Report = Diagnostics
+
+const TEXT = z.string()
+const NUMBER = z.number()
+const FLAG = z.boolean()
+
+/** Requires fields of `T` that all have one type. The compiler checks their names. */
+function all<T>(type: z.ZodType, ...names: readonly (keyof T & string)[]): Record<string, z.ZodType> {
+  return Object.fromEntries(names.map((name) => [name, type]))
+}
+
+type One<T> = T extends readonly (infer Item)[] ? Item : never
+type Validator = One<Report['validators']>
+type Upgrade = NonNullable<Report['protocol']['upgrade']>
+
+/** The form of a peer's report, as far as commands need it. All other fields go into the JSON output unchanged. */
+const REPORT = z.looseObject({
+  ...all<Report>(TEXT, 'name', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
+  ...all<Report>(NUMBER, 'height', 'now', 'clients', 'proofsVerifiedTo'),
+  ...all<Report>(FLAG, 'isTrustee', 'isCatchingUp'),
+  role: z.enum(['validator', 'observer']),
+  addresses: listOf(TEXT),
+  // The range of a JavaScript Date.
+  blockTime: NUMBER.min(-8.64e15).max(8.64e15),
+  peers: listOf(z.looseObject({ id: TEXT, addresses: listOf(TEXT), height: NUMBER.optional() })),
+  validators: listOf(
+    z.looseObject({
+      ...all<Validator>(TEXT, 'name', 'publicKey'),
+      ...all<Validator>(NUMBER, 'index', 'silentMs'),
+      ...all<Validator>(FLAG, 'isSelf', 'isSilent'),
+      standsAt: NUMBER.optional(),
+      lastHeard: z
+        .looseObject({
+          ...all<NonNullable<Validator['lastHeard']>>(NUMBER, 'height', 'round', 'agoMs'),
+          kind: z.enum(['proposal', 'prepare', 'commit', 'roundChange']),
+        })
+        .optional(),
+      contradiction: z.looseObject({ kind: TEXT, height: NUMBER, round: NUMBER, since: NUMBER }).optional(),
+    }),
+  ),
+  protocol: z.looseObject({
+    version: NUMBER,
+    knownTo: NUMBER,
+    upgrade: z
+      .looseObject({ ...all<Upgrade>(NUMBER, 'version', 'from', 'blocksLeft', 'aboutMs'), isKnown: FLAG })
+      .optional(),
+  }),
+  consensus: z
+    .looseObject({
+      ...all<HeightReport>(NUMBER, 'height', 'round', 'proposer'),
+      phase: TEXT,
+      rounds: listOf(
+        z.looseObject({
+          round: NUMBER,
+          proposal: TEXT.optional(),
+          ...all<One<HeightReport['rounds']>>(listOf(NUMBER), 'prepares', 'commits', 'roundChanges'),
+        }),
+      ),
+    })
+    .optional(),
+  lastHeight: z
+    .looseObject({ height: NUMBER, tookMs: NUMBER, rounds: NUMBER, late: listOf(TEXT) })
+    .optional(),
+  checks: listOf(
+    z.looseObject({
+      ...all<One<Report['checks']>>(TEXT, 'name', 'unit'),
+      ok: FLAG,
+      state: z.enum(['ok', 'warn', 'fail']),
+      value: NUMBER.optional(),
+      limit: NUMBER,
+      advice: TEXT.optional(),
+    }),
+  ),
+  situations: listOf(z.looseObject({ code: TEXT, isWaiting: FLAG, text: TEXT })),
+  pool: z.looseObject(all<Report['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
+  elections: recordOf(NUMBER),
+  waitingElections: listOf(
+    z.looseObject({
+      ...all<One<Report['waitingElections']>>(TEXT, 'uuid', 'name', 'phase', 'waiting'),
+      missing: listOf(TEXT),
+    }),
+  ),
+  waiting: TEXT.optional(),
+})
+
+/** Bytes of a report with 256 validators, 256 peers, and elections that wait for 256 trustees. */
+const REPORT_BYTES_MAX = 4 * 1024 * 1024
+
+export async function askReport(transport: Transport, peer: string): Promise<Report> {
+  const chunks: Uint8Array[] = []
+  let length = 0
+  for await (const chunk of transport.request(peer, 'diagnostics', new Uint8Array(0))) {
+    length += chunk.length
+    if (length > REPORT_BYTES_MAX) throw new Error('its report is too long')
+    chunks.push(chunk)
+  }
+  return readReport(concatAll(chunks))
+}
+
+export function readReport(bytes: Uint8Array): Report {
+  const report = REPORT.safeParse(fromJson(bytes))
+  if (!report.success)
+    throw new Error('its report has an unknown form; use the same release of psephos as the node')
+  return report.data as unknown as Report
+}

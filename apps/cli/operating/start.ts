@@ -1,0 +1,69 @@
+/** `psephos start --home DIR`: runs a daemon until SIGINT or SIGTERM; with `--observe`, a daemon without a vote. */
+import { toHex } from '../../../core/base/index.ts'
+import { startDaemon } from '../../../node/daemon.ts'
+import { type Home, openHome } from '../../../node/home/home.ts'
+import { inForce } from '../../../node/home/settings.ts'
+import type { AskPassphrase } from '../../../node/keys/keys.ts'
+import { createLogger, type LogLevel, logStream, type RootLogger } from '../../../node/log.ts'
+import { usageError } from '../../office/error.ts'
+import type { Answers, Context } from '../context.ts'
+import { type ObserveOptions, openObserver, refuseObserveOptions } from './observe.ts'
+import { requireOwner } from './owner.ts'
+
+export interface DaemonOptions extends Answers {
+  readonly home: string
+  readonly peer?: readonly string[]
+  readonly logLevel?: LogLevel
+  /** Stop when standard input ends, so that a daemon ends with its parent process. */
+  readonly stopWithStdin?: boolean
+}
+
+export interface StartOptions extends DaemonOptions, ObserveOptions {
+  readonly observe?: boolean
+}
+
+/** Runs the daemon, prints one line when it is ready, and resolves when it has stopped in order. */
+export async function runStart(options: StartOptions, context: Context): Promise<void> {
+  if (options.observe !== true) refuseObserveOptions(options)
+  const open = (ask: AskPassphrase): Promise<Home> => openObserver(options, context, ask)
+  const prepared = await prepareDaemon(options, context, options.observe === true ? open : undefined)
+  const starting = startDaemon({ ...prepared, peers: options.peer ?? [] })
+  context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(() => undefined))
+  const daemon = await starting
+  const addresses = daemon.addresses()
+  const { networkId, settings } = prepared.home
+  const { name } = settings
+  context.say(`${name} is ready: ${addresses.join(' ')}`)
+  context.end({ ok: true, ready: true, name, network: toHex(networkId), pid: process.pid, addresses })
+  await daemon.done
+}
+
+/** Opens the home of a daemon, and creates its logger and the signal that stops it. */
+export async function prepareDaemon(
+  options: DaemonOptions,
+  context: Context,
+  open: (ask: AskPassphrase) => Promise<Home> = (ask) => openHome(options.home, ask),
+): Promise<{ readonly home: Home; readonly logger: RootLogger; readonly signal: AbortSignal }> {
+  if (options.stopWithStdin === true && options.passphraseFile === '-')
+    throw usageError(
+      'give the passphrase in a file: after a passphrase from standard input, --stop-with-stdin would stop the node at once',
+    )
+  await requireOwner(options.home)
+  const home = await open(context.passphrase(`the keys in ${options.home}`))
+  const { settings } = home
+  const logger = createLogger(
+    options.logLevel ?? settings.logLevel,
+    await logStream(inForce(settings).logFormat),
+  )
+  const stop = new AbortController()
+  if (options.stopWithStdin === true) void atEnd(context.stdin).then(() => stop.abort())
+  return { home, logger, signal: AbortSignal.any([context.signal(), stop.signal]) }
+}
+
+async function atEnd(stdin: AsyncIterable<unknown>): Promise<void> {
+  try {
+    for await (const _ of stdin);
+  } catch {
+    // A broken pipe is also an end.
+  }
+}

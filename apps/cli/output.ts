@@ -1,0 +1,44 @@
+/**
+ * Prints what commands say. Progress goes to stderr. Text for people goes to stdout; with `--json`, stdout gets exactly one JSON object at the end. Control
+ * characters are removed from all text, so that a name or a peer cannot control the terminal.
+ */
+import { assert } from '../../core/base/index.ts'
+import type { Desk } from '../office/prompter.ts'
+import { printable, toJson } from '../office/text.ts'
+
+/** Where text goes: a stream of the process, or a test's. */
+export interface Sink {
+  write(text: string): unknown
+}
+
+export interface Output extends Pick<Desk, 'progress' | 'warn'> {
+  readonly isJson: boolean
+  /** Prints lines for people; prints nothing with `--json`. */
+  say(...lines: readonly string[]): void
+  /** Takes the result of the command, once, and prints it as JSON if `--json` is set. */
+  end(value: object): void
+  /** Prints the line of an error; with `--json` also an object, unless the command has printed one. */
+  fail(code: string, detail: string): void
+}
+
+export function createOutput(isJson: boolean, stdout: Sink, stderr: Sink): Output {
+  let hasEnded = false
+  const end = (value: object): void => {
+    assert(!hasEnded, 'a command prints one JSON object')
+    hasEnded = true
+    if (isJson) stdout.write(`${toJson(value)}\n`)
+  }
+  return {
+    isJson,
+    progress: (line) => void stderr.write(`${printable(line)}\n`),
+    warn: (line) => void stderr.write(`warning: ${printable(line)}\n`),
+    say: (...lines) => {
+      if (!isJson) stdout.write(`${printable(lines.join('\n'))}\n`)
+    },
+    end,
+    fail: (code, detail) => {
+      stderr.write(`error: ${printable(`${code}: ${detail}`)}\n`)
+      if (!hasEnded) end({ ok: false, error: { code, detail } })
+    },
+  }
+}

@@ -1,0 +1,67 @@
+/** `psephos pages check URL...`. */
+
+import { OfficeError } from '../../office/error.ts'
+import { checkServer, contradictions, type ServerReport, serverAddress } from '../../office/pages/check.ts'
+import { ownRelease } from '../../office/pages/release.ts'
+import { slowProgress } from '../../office/prompter.ts'
+import { count, indent } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+
+/** Characters of a header's value that a line shows. */
+const VALUE_LENGTH = 300
+
+export async function runPagesCheck(
+  typed: readonly string[],
+  _options: object,
+  context: Context,
+): Promise<void> {
+  const addresses = [...new Set(typed.map(serverAddress))]
+  const release = await ownRelease()
+  const signal = context.signal()
+  const progress = slowProgress(context)
+  const servers = await Promise.all(
+    addresses.map((address) =>
+      checkServer(address, signal, (done, all) => progress(() => `${address}: ${done} of ${all} files`)),
+    ),
+  )
+  const differences = contradictions(servers)
+  const bad = servers.filter((server) => server.unreachable !== undefined || server.differences.length > 0)
+  const ok = bad.length === 0 && differences.length === 0
+  context.say(servers.map((server) => serverText(server, release)).join('\n\n'))
+  if (differences.length > 0) context.say('', ...differences)
+  context.end({ ok, release, servers, differences })
+  if (ok) return
+  const what =
+    bad.length === 0
+      ? 'the servers are of different networks'
+      : `${bad.length} of ${count(servers.length, 'server')} did not send the pages of release ${release}`
+  throw new OfficeError(
+    'pages-differ',
+    `${what}; show this to those who run ${bad.length === 1 ? 'it' : 'them'}`,
+  )
+}
+
+function serverText(server: ServerReport, release: string): string {
+  const { address, unreachable, differences, site } = server
+  if (unreachable !== undefined) return `${address}\n  DOES NOT ANSWER: ${unreachable}`
+  // Nearly all files of another release differ, which says nothing more.
+  const isOther = differences.some(({ what }) => what === 'release')
+  const shown = differences.filter(({ what }) => !isOther || !['content', 'missing', 'header'].includes(what))
+  const lines = shown.flatMap(({ text, header }) => [
+    `- ${text}`,
+    ...(header?.expected === undefined ? [] : [`    expected: ${shortened(header.expected)}`]),
+    ...(header?.found === undefined ? [] : [`    found:    ${shortened(header.found)}`]),
+  ])
+  const office = site?.office && Object.values(site.office).join(', ')
+  const settings = [
+    ...(site === undefined ? [] : [`network: ${site.network}`, `asks:    ${site.hosts.join(', ')}`]),
+    ...(site?.enrolment === undefined ? [] : [`log-in:  ${site.enrolment.join(', ')}`]),
+    ...(office === undefined ? [] : [`office:  ${office}`]),
+  ]
+  const outcome = differences.length === 0 ? `the same pages as release ${release}` : 'DIFFERS'
+  return [`${address}\n  ${outcome}`, ...[...lines, ...settings].map(indent)].join('\n')
+}
+
+function shortened(value: string): string {
+  return value.length > VALUE_LENGTH ? `${value.slice(0, VALUE_LENGTH)}...` : value
+}

@@ -1,0 +1,118 @@
+/**
+ * Reads passphrases and other secrets from a file, from standard input (`-`) or from a person at the terminal. Arguments and environment variables are not
+ * supported, because other programs and users can see them.
+ */
+import { stat } from 'node:fs/promises'
+import { concat, unicodeText, utf8 } from '../../core/base/index.ts'
+import { faultOfPassphrase, normalisePassphrase, type Protection } from '../../node/keys/keystore.ts'
+import { OfficeError, usageError } from '../office/error.ts'
+import { readInput } from '../office/files.ts'
+import type { Context } from './context.ts'
+import { PASSPHRASE_BYTES_MAX, SECRET_BYTES_MAX } from './limits.ts'
+
+export interface ProtectionOptions {
+  readonly passphraseFile?: string
+  readonly unencrypted?: boolean
+}
+
+type Sources = Pick<Context, 'stdin' | 'terminal' | 'warn'>
+
+/** Reads the present passphrase of keys. `of` ends the question, such as `the keys in ./home`; `option` names the file. */
+export async function presentPassphrase(
+  file: string | undefined,
+  of: string,
+  sources: Sources,
+  option = '--passphrase-file',
+): Promise<string> {
+  const passphrase =
+    file === undefined
+      ? await typed(`Passphrase of ${of}: `, sources, of, option)
+      : await readPassphrase(file, sources)
+  if (passphrase !== '') return passphrase
+  throw new OfficeError('passphrase-missing', `${of}: ${file ?? 'the answer'} has no passphrase`)
+}
+
+/** Reads a new passphrase and checks its length. A person at the terminal types it twice. */
+export async function newPassphrase(
+  file: string | undefined,
+  of: string,
+  context: Sources & Pick<Context, 'scryptN'>,
+  option = '--passphrase-file',
+): Promise<Protection> {
+  const { scryptN } = context
+  const passphrase =
+    file === undefined
+      ? await typed(`New passphrase of ${of}: `, context, of, option)
+      : await readPassphrase(file, context)
+  if (file === undefined && (await typed('The same again: ', context, of, option)) !== passphrase)
+    throw new OfficeError('passphrase-invalid', 'the two passphrases differ; nothing was written')
+  const fault = faultOfPassphrase(passphrase)
+  if (fault !== undefined)
+    throw new OfficeError('passphrase-invalid', `${file ?? 'what was typed'}: ${fault}; nothing was written`)
+  return { passphrase, ...(scryptN === undefined ? {} : { scryptN }) }
+}
+
+async function typed(question: string, { terminal }: Sources, of: string, option: string): Promise<string> {
+  if (terminal === undefined) {
+    const text = `a passphrase is needed for ${of}: give ${option} FILE (- for standard input)`
+    throw new OfficeError('passphrase-missing', text)
+  }
+  return normalisePassphrase(await terminal.ask(question, 'hidden'))
+}
+
+/** Decides how the keys of a new home are protected. Unencrypted keys need the explicit option `--unencrypted`. */
+export async function chosenProtection(
+  { passphraseFile, unencrypted }: ProtectionOptions,
+  context: Sources & Pick<Context, 'scryptN'>,
+  directory: string,
+): Promise<Protection | undefined> {
+  if (unencrypted === true) {
+    if (passphraseFile !== undefined) throw usageError('give --passphrase-file or --unencrypted, not both')
+    context.warn(`the keys in ${directory} are unencrypted: anybody who can read the files has the keys`)
+    return undefined
+  }
+  if (passphraseFile === undefined && context.terminal === undefined)
+    throw usageError('give --passphrase-file FILE (- for stdin) to encrypt the new keys, or --unencrypted')
+  return newPassphrase(passphraseFile, `the keys in ${directory}`, context)
+}
+
+export function requireOneStdin(...files: readonly (string | undefined)[]): void {
+  if (files.filter((file) => file === '-').length > 1)
+    throw usageError('only one secret can come from standard input; give - once, and files for the others')
+}
+
+export async function readSecret(file: string, sources: Sources): Promise<string> {
+  return (await readSecretText(file, SECRET_BYTES_MAX, sources)).trim()
+}
+
+async function readPassphrase(file: string, sources: Sources): Promise<string> {
+  const text = await readSecretText(file, PASSPHRASE_BYTES_MAX, sources)
+  // Only a warning, because containers and service supervisors choose the modes of the files that they mount.
+  const about =
+    file === '-' || process.platform === 'win32' ? undefined : await stat(file).catch(() => undefined)
+  if (about?.isFile() === true && (about.mode & 0o004) !== 0)
+    sources.warn(`every user of this machine can read the passphrase; restrict it with chmod 600 ${file}`)
+  return normalisePassphrase(text)
+}
+
+async function readSecretText(file: string, bytesMax: number, { stdin }: Sources): Promise<string> {
+  const read = unicodeText(file === '-' ? await readStdin(stdin, bytesMax) : await readInput(file, bytesMax))
+  if (read !== undefined) return read.text
+  throw new OfficeError(
+    'file-unreadable',
+    `${file === '-' ? 'standard input' : file} is not a text in UTF-8; save it in that encoding`,
+  )
+}
+
+async function readStdin(stdin: Context['stdin'], bytesMax: number): Promise<Uint8Array> {
+  const pieces: Uint8Array[] = []
+  let length = 0
+  for await (const chunk of stdin) {
+    const piece = typeof chunk === 'string' ? utf8(chunk) : new Uint8Array(chunk)
+    length += piece.length
+    if (length > bytesMax)
+      throw new OfficeError('file-too-large', 'standard input is too long for a secret of one line')
+    pieces.push(piece)
+  }
+  return concat(...pieces)
+}

@@ -1,0 +1,34 @@
+/** `psephos roll exchange`. */
+import { toHex } from '../../../core/base/index.ts'
+import { sizesText, sizesView } from '../../office/exchange/credentials.ts'
+import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/exchange/roll.ts'
+import { table } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+
+export async function runExchange(
+  uuid: string,
+  options: ExchangeRollOptions,
+  context: Context,
+): Promise<void> {
+  const roll = await writeExchangedRoll(uuid, options, context)
+  const { file, eligible, exchanges } = roll
+  const hash = toHex(roll.hash)
+  context.say(
+    table([
+      ['exchange', 'weight', 'group', 'tickets', 'ballots', 'credentials'],
+      ...exchanges.map(({ uuid: exchange, weight, group, groups, ...sizes }) => [
+        ...[exchange, weight, `${group + 1} of ${groups}`],
+        ...[sizes.tickets, sizes.ballots, sizes.credentials],
+      ]),
+    ]),
+    '',
+    `${sizesText(roll, eligible)}: nobody was added on the way.`,
+    ...(eligible === undefined
+      ? ['The tickets were not compared with the list of voters: add --voters FILE.']
+      : []),
+    `${file} is the roll of election ${uuid}, hash ${hash}. Every registrar and auditor gets the same one. Publish it, then let the other registrars sign it:`,
+    `  psephos roll publish ${uuid} ${file} --key REGISTRAR.key ...`,
+    `  psephos roll sign ${uuid} ${file} --key REGISTRAR.key ...`,
+  )
+  context.end({ ok: true, election: uuid, file, hash, ...sizesView(roll, eligible) })
+}

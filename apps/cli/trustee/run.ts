@@ -1,0 +1,85 @@
+/** `psephos trustee run` and `allow`: a trustee without a validator, and the permissions that any trustee asks for. */
+
+import { toHex } from '../../../core/base/index.ts'
+import { readAnyHome } from '../../../node/home/home.ts'
+import { createReload } from '../../../node/home/reload.ts'
+import { openDecryptions, type WaitingDecryption } from '../../../node/home/trustee-decryptions.ts'
+import { OfficeError } from '../../office/error.ts'
+import { genesisPeers } from '../../office/network.ts'
+import { oneLine } from '../../office/text.ts'
+import { startTrustee } from '../../office/trustee/alone.ts'
+import type { Context } from '../context.ts'
+import { requireOwner } from '../operating/owner.ts'
+import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'
+
+/** Runs the trustee, prints one line when it is at work, and resolves when it has stopped in order. `poll` has the seconds between two polls of the elections. */
+export async function runTrustee(
+  options: DaemonOptions & { readonly poll: number },
+  context: Context,
+): Promise<void> {
+  const { home, logger, signal } = await prepareDaemon(options, context)
+  const { genesis, settings } = home
+  context.onHangUp?.(createReload(home, { logger }))
+  const peers = options.peer ?? [...settings.peers, ...genesisPeers(genesis)]
+  const trustee = await startTrustee({ home, peers, pollMs: options.poll * 1000, logger, signal })
+  const publicKey = toHex(trustee.publicKey)
+  context.say(`The trustee ${settings.name} is running: ${publicKey}`)
+  context.end({ ok: true, ready: true, name: settings.name, trustee: publicKey })
+  await trustee.done
+}
+
+/** Allows the trustee to decrypt a tally about which it asks, or lists those tallies. Files connect the two, because the database is locked. */
+export async function runAllow(
+  election: string | undefined,
+  { home }: { readonly home: string },
+  context: Context,
+): Promise<void> {
+  await requireOwner(home)
+  await readAnyHome(home)
+  const decryptions = openDecryptions(home)
+  const all = await decryptions.waiting()
+  if (election === undefined) {
+    context.say(all.map(waitingText).join('\n\n') || 'No election waits for your permission.')
+    return context.end({ ok: true, waiting: all, allowed: false })
+  }
+  const waiting = all.filter((one) => one.election === election)
+  if (waiting.length === 0)
+    throw new OfficeError(
+      'not-waiting',
+      `election ${election} does not wait for permission to decrypt with ${home}; psephos trustee allow --home ${home} lists the elections that do`,
+    )
+  const allowed = await context.agrees(waiting.map(waitingText).join('\n\n'))
+  if (allowed) for (const one of waiting) await decryptions.allow(one, one.hash)
+  context.say(
+    allowed
+      ? '\nAllowed. The trustee does its part within seconds, or when it starts.'
+      : '\nNothing was allowed. To allow it, repeat the command with --yes',
+  )
+  context.end({ ok: true, waiting, allowed })
+}
+
+function waitingText({ kind, election, name, voters, closedAt, hash, reason }: WaitingDecryption): string {
+  if (kind === 'ceremony')
+    return [
+      `${oneLine(name)} (${election}): the key ceremony, which an earlier release of psephos began`,
+      '  Allow it only if the election with this id has never opened. Check the id with its administrator. ' +
+        'If the election has opened, this is a made-up ceremony, and the answer can reveal its key.',
+    ].join('\n')
+  if (kind === 'tickets')
+    return [
+      `${oneLine(name)} (${election}): voters who voted on paper, to be struck off by their tickets`,
+      `  This home was restored from a backup after the exchange of ${closedAt}. If its trustee has opened other tickets since the backup was made, the two together can reveal which credential is whose.`,
+    ].join('\n')
+  const why =
+    reason === 'restored'
+      ? 'This home was restored from a backup after the closing. If its trustee has decrypted another ' +
+        'tally of this election since the backup was made, the two together reveal votes. ' +
+        'Check the number of voters, too: your permission also lifts trusteeMinVoters.'
+      : 'Fewer voters have voted than trusteeMinVoters in node.yaml asks for. The fewer voters there are, the more the result reveals about each of them.'
+  return [
+    `${oneLine(name)} (${election}), closed at ${closedAt}`,
+    `  voters whose votes are in the sum: ${voters}`,
+    `  encrypted tally: ${hash}`,
+    `  ${why}`,
+  ].join('\n')
+}

@@ -1,0 +1,139 @@
+/** `psephos trustee init`, `backup` and `restore`: where a trustee's only secret, its seed, is kept. */
+import { toHex } from '../../../core/base/index.ts'
+import type { TrusteeCard } from '../../../node/home/card.ts'
+import { openHome } from '../../../node/home/home.ts'
+import type { Protection } from '../../../node/keys/keystore.ts'
+import { decodeBackup, openBackup, type TrusteeBackup } from '../../../node/keys/trustee-backup.ts'
+import { MAX_KEY_FILE_BYTES } from '../../../node/limits.ts'
+import { OfficeError, ofFile, usageError } from '../../office/error.ts'
+import { readInput, writeNewFile } from '../../office/files.ts'
+import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
+import {
+  backupTrustee,
+  createTrusteeHome,
+  planRestore,
+  type RestorePlace,
+  requirePassphraseOf,
+  restoreTrustee,
+} from '../../office/trustee/trustee-home.ts'
+import type { Answers, Context } from '../context.ts'
+import type { ProtectionOptions } from '../passphrase.ts'
+import { chosenProtection, newPassphrase, presentPassphrase, requireOneStdin } from '../passphrase.ts'
+
+const FILE_OPTION = '--backup-passphrase-file'
+
+export interface InitOptions extends ProtectionOptions {
+  readonly home: string
+  readonly name: string
+  readonly genesis: string
+  readonly peer?: readonly string[]
+}
+
+export async function runInit(options: InitOptions, context: Context): Promise<void> {
+  const { name, home: directory, peer: peers = [] } = options
+  const genesisFile = await readInput(options.genesis, GENESIS_BYTES_MAX)
+  const protection = await chosenProtection(options, context, directory)
+  const { home, card } = await createTrusteeHome(directory, { genesisFile, name, peers }, protection)
+  const network = toHex(home.networkId)
+  context.say(
+    `The home of the trustee ${name} is ${directory} (network id ${network}).`,
+    '',
+    ...cardLines(card),
+    '',
+    'Make a backup before the first election, because a lost seed cannot be made again:',
+    `  psephos trustee backup --home ${directory} --out FILE`,
+    'Then run the trustee. It works for all elections that name it:',
+    `  psephos trustee run --home ${directory}`,
+  )
+  context.end({ ok: true, home: directory, network, card, encrypted: protection !== undefined })
+}
+
+function cardLines(card: TrusteeCard): readonly string[] {
+  return [
+    'Its card, which the administrator puts into the "trustees" of a draft (also in card.json):',
+    `  ${JSON.stringify(card)}`,
+  ]
+}
+
+export interface BackupOptions extends Answers {
+  readonly home: string
+  readonly out: string
+  readonly backupPassphraseFile?: string
+}
+
+export async function runBackup(options: BackupOptions, context: Context): Promise<void> {
+  const { passphraseFile, backupPassphraseFile, out } = options
+  requireOneStdin(passphraseFile, backupPassphraseFile)
+  const home = await openHome(options.home, context.passphrase(`the keys in ${options.home}`))
+  const protection = await newPassphrase(backupPassphraseFile, 'the backup', context, FILE_OPTION)
+  const { file, card } = await backupTrustee(home, protection)
+  await writeNewFile(out, file, 0o600)
+  const network = toHex(home.networkId)
+  context.warn(
+    'use the backup only after this machine has stopped for good: two machines must never run the same trustee',
+  )
+  context.say(
+    `The trustee ${card.name} is backed up in ${out} (network id ${network}).`,
+    'Keep its passphrase in another place: anybody who has both has the keys of the trustee.',
+    'To bring it to another machine, once this one has stopped for good:',
+    `  psephos trustee restore ${out} --home DIR --genesis FILE --old-is-stopped`,
+  )
+  context.end({ ok: true, backup: out, network, card })
+}
+
+export interface RestoreOptions extends ProtectionOptions {
+  readonly home: string
+  readonly genesis?: string
+  readonly peer?: readonly string[]
+  readonly backupPassphraseFile?: string
+  readonly oldIsStopped?: boolean
+}
+
+/** Brings a trustee to this machine, into a new home or into one without a trustee. All checks that need no passphrase come before the first question. */
+export async function runRestore(file: string, options: RestoreOptions, context: Context): Promise<void> {
+  const { home, genesis, peer: peers = [], passphraseFile, backupPassphraseFile } = options
+  requireOneStdin(passphraseFile, backupPassphraseFile)
+  const backup = ofFile(file, decodeBackup(await readInput(file, MAX_KEY_FILE_BYTES)))
+  const genesisFile = genesis === undefined ? undefined : await readInput(genesis, GENESIS_BYTES_MAX)
+  const place = await planRestore(home, backup, genesisFile)
+  await requireOldIsStopped(backup, options, context)
+  const passphrase = await presentPassphrase(backupPassphraseFile, `the backup ${file}`, context, FILE_OPTION)
+  const seed = ofFile(file, await openBackup(backup, passphrase))
+  const protection = await protectionAt(place, options, context)
+  const card = await restoreTrustee(place, { name: backup.name, seed, peers }, protection)
+  context.say(`The trustee ${card.name} is now in ${home}.`, '', ...cardLines(card))
+  context.end({ ok: true, home, network: backup.network, card, encrypted: protection !== undefined })
+}
+
+/** Asks a person to confirm that the old trustee is stopped, because no program can check it. */
+async function requireOldIsStopped(
+  { name, publicKey }: TrusteeBackup,
+  { oldIsStopped }: RestoreOptions,
+  context: Context,
+): Promise<void> {
+  context.warn(
+    `STOP THE TRUSTEE ON ITS OLD MACHINE FOR GOOD before it starts here: two machines with one seed contradict each other (trustee ${name}, ${publicKey})`,
+  )
+  if (oldIsStopped === true) return
+  const answer = await context.terminal?.ask('Is it stopped, for good? Type yes to go on: ', 'shown')
+  if (answer?.trim() !== 'yes')
+    throw new OfficeError(
+      'old-not-stopped',
+      'nothing was restored; stop the old trustee for good, then repeat the command with --old-is-stopped',
+    )
+}
+
+/** All keys of a home have the same passphrase, so a restored seed gets the home's. */
+async function protectionAt(
+  place: RestorePlace,
+  options: RestoreOptions,
+  context: Context,
+): Promise<Protection | undefined> {
+  const { directory } = place
+  if (place.kind === 'new' || !place.isEncrypted) return chosenProtection(options, context, directory)
+  if (options.unencrypted === true)
+    throw usageError(`the keys in ${directory} are encrypted, so the seed must be too: drop --unencrypted`)
+  const passphrase = await context.passphrase(`the keys in ${directory}`)()
+  await requirePassphraseOf(directory, passphrase)
+  return { passphrase, ...(context.scryptN === undefined ? {} : { scryptN: context.scryptN }) }
+}

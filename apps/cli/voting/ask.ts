@@ -1,0 +1,133 @@
+/** Asks a voter at the terminal for the answers, and repeats them in words before anything is encrypted. */
+
+import { chosenIn, methodOf, type QuestionMethod, shownQuestion } from '../../../client/index.ts'
+import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
+import { ruleText } from '../../office/drafts/preview.ts'
+import { OfficeError } from '../../office/error.ts'
+import { tieLines } from '../../office/records/ties.ts'
+import { oneLine } from '../../office/text.ts'
+import type { Context, Terminal } from '../context.ts'
+import { type Choice, isBlank, readCandidates, readChoice, readGrade, readRanking } from './typed-answers.ts'
+
+type Progress = Pick<Context, 'progress'>
+
+/** Returns the answers as `Choice.answers` of `psephos/client` has them. */
+export async function askAnswers(
+  questions: readonly AnyQuestion[],
+  terminal: Terminal,
+  context: Progress,
+): Promise<readonly Choice[]> {
+  const answers: Choice[] = []
+  for (const [i, question] of questions.entries()) {
+    const place = questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''
+    context.progress(`\n${place}${oneLine(question.question)}`)
+    answers.push(await askOne(question, terminal, context))
+  }
+  context.progress('\nYour vote:')
+  for (const [i, question] of questions.entries())
+    context.progress(`  ${oneLine(question.question)}  ${oneLine(choiceText(question, answers[i]!))}`)
+  if (questions.some(isNumbers))
+    context.progress(
+      '\nAfter the election, everybody can see each ranking and each grade, without the voter.',
+    )
+  if (/^y(?:es)?$/i.test((await terminal.ask('\nType yes to encrypt it: ', 'shown')).trim())) return answers
+  throw new OfficeError('not-confirmed', 'nothing was encrypted or sent; run the command again to vote')
+}
+
+/** Shows the answers and asks until the voter types something that is allowed. */
+function askOne(question: AnyQuestion, terminal: Terminal, context: Progress): Promise<Choice> {
+  if (isNumbers(question)) return askNumbers(question, terminal, context)
+  if (isLists(question)) {
+    let number = 1
+    for (const [list, ...candidates] of question.answers) {
+      context.progress(`  ${oneLine(list!)}`)
+      for (const candidate of candidates) context.progress(`    ${number++}  ${oneLine(candidate)}`)
+    }
+    const prompt = 'Candidates of one list (numbers or names; the name of a list means all of it): '
+    return askUntil(prompt, (text) => readCandidates(question, text), terminal, context)
+  }
+  showAnswers(question.answers, context)
+  const rule = ruleText(question).replace('vote blank', 'type blank')
+  return askUntil(`Numbers or names (${rule}): `, (text) => readChoice(question, text), terminal, context)
+}
+
+function askNumbers(question: NumbersQuestion, terminal: Terminal, context: Progress): Promise<Choice> {
+  const { answers } = question
+  const method = methodOf(shownQuestion(question))
+  context.progress(`  (${ruleText(question)})`)
+  for (const line of tieLines(question)) context.progress(line)
+  const orBlank = method?.isBlankAllowed ? '; or type blank' : ''
+  if (method?.numbers === 'ranking') {
+    showAnswers(answers, context)
+    const example = method.hasEqualPlaces ? 'such as 2, 1; with = between equal ones' : 'such as 2, 1'
+    const prompt = `Numbers or names, the best one first (${example}${orBlank}): `
+    return askUntil(prompt, (text) => readRanking(answers, method, text), terminal, context)
+  }
+  if (method?.method === 'approval') {
+    showAnswers(answers, context)
+    const marks = { ...question, min: 1, max: answers.length, blank: method.isBlankAllowed }
+    const read = (text: string): Choice | string => {
+      const choice = readChoice(marks, text)
+      return typeof choice === 'string' ? choice : choice.slice(-answers.length)
+    }
+    return askUntil(`Numbers or names (as many as you like${orBlank}): `, read, terminal, context)
+  }
+  return askEach(answers, method ?? UNKNOWN, terminal, context)
+}
+
+/** What is known of a question whose counting method is not known here. */
+const UNKNOWN: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'> = {
+  grades: [],
+  most: 255,
+  isBlankAllowed: true,
+}
+
+/** Asks for the grade or the points of each answer. */
+async function askEach(
+  answers: readonly string[],
+  method: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'>,
+  terminal: Terminal,
+  context: Progress,
+): Promise<Choice> {
+  const { grades, most, isBlankAllowed } = method
+  showAnswers(grades, context)
+  const what = grades.length > 0 ? 'Number or name of a grade' : `0 to ${most}`
+  const given: number[] = []
+  for (const answer of answers) {
+    const rule = given.length === 0 && isBlankAllowed ? `${what}; or type blank for all` : what
+    const read = (text: string): Choice | string => {
+      if (isBlankAllowed && isBlank(grades, text)) return []
+      const grade = readGrade(method, text)
+      return typeof grade === 'string' ? grade : [grade]
+    }
+    const [grade] = await askUntil(`${oneLine(answer)} (${rule}): `, read, terminal, context)
+    if (grade === undefined) return answers.map(() => 0)
+    given.push(grade)
+  }
+  if (isBlankAllowed || given.some((grade) => grade > 0)) return given
+  context.progress('A blank vote is not allowed. Give points to at least one answer.')
+  return askEach(answers, method, terminal, context)
+}
+
+function showAnswers(answers: readonly string[], context: Progress): void {
+  for (const [i, answer] of answers.entries()) context.progress(`  ${i + 1}  ${oneLine(answer)}`)
+}
+
+async function askUntil(
+  prompt: string,
+  read: (text: string) => Choice | string,
+  terminal: Terminal,
+  context: Progress,
+): Promise<Choice> {
+  for (;;) {
+    const choice = read(await terminal.ask(prompt, 'shown'))
+    if (typeof choice !== 'string') return choice
+    context.progress(oneLine(choice))
+  }
+}
+
+function choiceText(question: AnyQuestion, choice: Choice): string {
+  const chosen = chosenIn(shownQuestion(question), choice)
+  if (isLists(question)) return `${chosen[0]}: ${chosen.slice(1).join(', ')}`
+  return chosen.length === 0 ? 'none of the answers' : chosen.join(', ').replace(/^\(blank\)$/, 'blank')
+}

@@ -1,0 +1,55 @@
+/**
+ * Keeps the signed ballots of `psephos vote` until they are final, each in a file in the user's state directory. Only that user can read the files, because
+ * they link a public credential to a user account. They contain no readable choice and no private credential.
+ */
+import { readdir, readFile, unlink } from 'node:fs/promises'
+import { homedir } from 'node:os'
+import { join } from 'node:path'
+import type { BallotShelf } from '../../../client/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
+
+/** The ending of complete files. Temporary files of {@link replaceFile}, which a killed command may leave, do not have it. */
+const ENDING = '.ballot'
+
+/** `psephos/ballots` in the user's directory for program state: the XDG state directory, or the local application data on Windows. */
+function ballotDirectory(): string {
+  const { XDG_STATE_HOME, LOCALAPPDATA } = process.env
+  const state = XDG_STATE_HOME || (process.platform === 'win32' && LOCALAPPDATA)
+  return join(state || join(homedir(), '.local', 'state'), 'psephos', 'ballots')
+}
+
+/** Opens the shelf in the given directory, or in the user's state directory. The directory is created when the first ballot is kept. */
+export function ballotFiles(given?: string): BallotShelf {
+  const directoryOf = (): string => given ?? ballotDirectory()
+  const pathOf = (name: string): string => join(directoryOf(), `${name}${ENDING}`)
+  return {
+    entries: async (prefix, limit) => {
+      const directory = directoryOf()
+      const names = (await unlessMissing(readdir(directory))) ?? []
+      const found: (readonly [string, Uint8Array])[] = []
+      for (const file of names.filter((name) => name.startsWith(prefix) && name.endsWith(ENDING)).sort()) {
+        if (found.length === limit) break
+        // Another command may have removed the file in the meantime.
+        const value = await unlessMissing(readFile(join(directory, file)))
+        if (value !== undefined) found.push([file.slice(0, -ENDING.length), new Uint8Array(value)])
+      }
+      return found
+    },
+    put: async (name, value) => {
+      await makePrivateDirectory(directoryOf())
+      await replaceFile(pathOf(name), value, 0o600)
+    },
+    remove: async (name) => void (await unlessMissing(unlink(pathOf(name)))),
+  }
+}
+
+async function unlessMissing<T>(act: Promise<T>): Promise<T | undefined> {
+  try {
+    return await act
+  } catch (error) {
+    const code = error instanceof Error && 'code' in error ? error.code : undefined
+    if (code === 'ENOENT') return undefined
+    throw new OfficeError('file-unreadable', `the kept ballots cannot be read (${String(code)})`, error)
+  }
+}

@@ -1,0 +1,136 @@
+/**
+ * `psephos challenge check FILE...`: repeats the encryption of a ballot that another device opened, and says whether the device was honest (T39). With a
+ * network, it uses the certified election and key, and also checks that the ballot is not on the board.
+ */
+import { type ChallengeContent, type Trust, verifyChallenge } from '../../../client/index.ts'
+import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'
+import { electionOf } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { readText } from '../../office/files.ts'
+import { type Connection, type NetworkOptions, readTrust, withNetwork } from '../../office/network.ts'
+import { indent, oneLine } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+import { CHALLENGE_BYTES_MAX, CHALLENGES_MAX } from '../limits.ts'
+
+export interface ChallengeCheckOptions extends NetworkOptions {
+  /** The commitment that the device showed. */
+  readonly commitment?: string
+}
+
+interface Opened extends ChallengeContent {
+  readonly file: string
+}
+
+export async function runChallengeCheck(
+  files: readonly string[],
+  options: ChallengeCheckOptions,
+  context: Context,
+): Promise<void> {
+  if (files.length > 1 && options.commitment !== undefined)
+    throw usageError('--commitment belongs to one ballot; give only the file of that ballot')
+  if (files.length > CHALLENGES_MAX) throw usageError(`at most ${CHALLENGES_MAX} files at once`)
+  const texts = await Promise.all(
+    files.map(async (file) => ({ file, text: await readText(file, CHALLENGE_BYTES_MAX) })),
+  )
+  const isOnline = options.home !== undefined || options.peer !== undefined
+  const opened = isOnline
+    ? await withNetwork(options, context, (connection) => checkOnline(texts, options, connection))
+    : await checkOffline(texts, options)
+  requireFresh(opened)
+  for (const one of opened) sayChallenge(one, context)
+  const certifiedAt = Math.min(...opened.map((one) => one.certifiedAt ?? 0))
+  context.say(whatIsCertified(isOnline, certifiedAt))
+  context.end({
+    ok: true,
+    challenges: opened.map(({ file, uuid, commitment, choices }) => {
+      return { file, election: uuid, commitment, choices }
+    }),
+    isElectionCertified: certifiedAt > 0,
+  })
+}
+
+function whatIsCertified(isOnline: boolean, certifiedAt: number): string {
+  if (isOnline)
+    return 'The election and its key are those that a quorum of the validators certified, and no ballot that counts was made with this randomness.'
+  if (certifiedAt > 0)
+    return `The election and its key are those that a quorum of the validators certified at height ${certifiedAt}, as the file proves. Only the network can tell whether the ballot was cast anyway (--peer ADDRESS).`
+  return 'Whether the device had the right election and key was NOT checked. To check it, give the genesis file (--genesis FILE), or ask the network.'
+}
+
+interface ChallengeText {
+  readonly file: string
+  readonly text: string
+}
+
+async function checkOffline(
+  texts: readonly ChallengeText[],
+  { genesis, commitment }: ChallengeCheckOptions,
+): Promise<readonly Opened[]> {
+  const trust = genesis === undefined ? undefined : await readTrust(genesis)
+  return texts.map((one) => open(one, { trust, commitment }))
+}
+
+async function checkOnline(
+  texts: readonly ChallengeText[],
+  { commitment }: ChallengeCheckOptions,
+  { client, trust }: Connection,
+): Promise<readonly Opened[]> {
+  const all: Opened[] = []
+  for (const one of texts) {
+    const { uuid } = open(one, { trust, commitment })
+    const election = electionOf(orFail(await client.election(uuid)).record)
+    if (election === undefined)
+      throw new OfficeError('not-open', `${one.file}: election ${uuid} has no certified key yet`)
+    const opened = open(one, { trust, commitment, election })
+    const counting = orFail(await client.counting(uuid, opened.ballot.credential))
+    if (counting !== undefined && shareRandomness(counting, opened.ballot))
+      throw new OfficeError(
+        'challenge-cast',
+        `${one.file}: the device did not keep its word: it used the same randomness for the ballot that counts for this credential, so anybody who has this file can read that ballot. Vote again with another device`,
+      )
+    all.push(opened)
+  }
+  return all
+}
+
+function open(
+  { file, text }: ChallengeText,
+  checks: {
+    readonly trust: Trust | undefined
+    readonly commitment: string | undefined
+    readonly election?: AnyElection
+  },
+): Opened {
+  const { trust, commitment, election } = checks
+  const verified = verifyChallenge(text, {
+    ...(trust && { trust }),
+    ...(commitment !== undefined && { commitment }),
+    ...(election && { election }),
+  })
+  if (!verified.ok) throw new OfficeError(verified.error.code, `${file}: ${verified.error.detail}`)
+  return { ...verified.value, file }
+}
+
+/** Fails if two ballots have the same randomness: anyone who sees one of them can read the other. */
+function requireFresh(opened: readonly Opened[]): void {
+  for (const [i, one] of opened.entries())
+    for (const other of opened.slice(0, i))
+      if (shareRandomness(one.ballot, other.ballot))
+        throw new OfficeError(
+          'device-lies',
+          `${other.file} and ${one.file} were made with the same randomness, so anybody who sees one of them can read ballots that the device casts; do not vote with this device`,
+        )
+}
+
+function sayChallenge({ file, name, uuid, commitment, choices }: Opened, context: Context): void {
+  const questions = choices.map(({ question, chosen }) => {
+    const answers = chosen.length === 0 ? ['(nothing)'] : chosen
+    return `${oneLine(question)}\n${indent(answers.map(oneLine).join('\n'))}`
+  })
+  context.say(
+    `${file}: the device told the truth. Its ballot for "${oneLine(name)}" (${uuid}) with the commitment\n`,
+    `  ${commitment}\n`,
+    'is exactly what these choices give with the randomness in the file:\n',
+    `${indent(questions.join('\n'))}\n`,
+  )
+}

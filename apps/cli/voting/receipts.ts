@@ -1,0 +1,137 @@
+/** `psephos receipt check` and `verify`: whether a ballot still counts, and what a receipt proves offline. */
+
+import type { BallotName, ReceiptContent, Standing, Trust } from '../../../client/index.ts'
+import { isBallotName, parseBallotName, verifyReceipt } from '../../../client/index.ts'
+import { fromBase64, toHex } from '../../../core/base/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { OfficeError, ofFile, orFail } from '../../office/error.ts'
+import { readText } from '../../office/files.ts'
+import { localTime } from '../../office/local-time.ts'
+import { type NetworkOptions, readTrust, withNetwork } from '../../office/network.ts'
+import { isoTime, oneLine } from '../../office/text.ts'
+import type { Context } from '../context.ts'
+import { RECEIPT_BYTES_MAX } from '../limits.ts'
+
+export async function runReceiptCheck(
+  fileOrText: string,
+  options: NetworkOptions,
+  context: Context,
+): Promise<void> {
+  const text = isBallotName(fileOrText) ? undefined : await readText(fileOrText, RECEIPT_BYTES_MAX)
+  const { standing, receipt, record } = await withNetwork(options, context, async ({ client, trust }) => {
+    const receipt = text === undefined ? undefined : orFail(verifyReceipt(text, trust))
+    const { uuid, ballotId } = receipt === undefined ? nameOf(fileOrText, trust) : ballotOf(receipt)
+    const [standing, election] = await Promise.all([
+      client.standing(uuid, ballotId, receipt?.credential),
+      client.election(uuid),
+    ])
+    return { standing: orFail(standing), record: orFail(election).record, receipt }
+  })
+  const failure = failureOf(standing, receipt)
+  sayStanding(standing, record.draft, context)
+  const { election, tracker, height, phase, counts, isOnBoard, isStruckOff, replacedBy } = standing
+  context.end({
+    ok: failure === undefined,
+    election,
+    tracker,
+    counts,
+    isOnBoard,
+    struckOff: isStruckOff,
+    ...(replacedBy === undefined ? {} : { replacedBy }),
+    phase,
+    height,
+    time: isoTime(standing.time),
+  })
+  if (failure !== undefined) throw failure
+}
+
+function nameOf(text: string, { networkId }: Trust): BallotName {
+  const name = orFail(parseBallotName(text))
+  if (toHex(name.networkId) !== toHex(networkId))
+    throw new OfficeError(
+      'wrong-network',
+      `the ballot is of network ${toHex(name.networkId)}, but the genesis file is of another one; use the genesis file of that network`,
+    )
+  return name
+}
+
+function ballotOf({ election, tracker }: ReceiptContent): Pick<BallotName, 'uuid' | 'ballotId'> {
+  return { uuid: election, ballotId: fromBase64(tracker, 32) ?? new Uint8Array(32) }
+}
+
+function failureOf(
+  { isOnBoard, counts, isStruckOff, height, replacedBy }: Standing,
+  receipt: ReceiptContent | undefined,
+): OfficeError | undefined {
+  if (counts) return undefined
+  if (isOnBoard && isStruckOff)
+    return new OfficeError(
+      'struck-off',
+      'the registrars recorded that you voted on paper and struck you off, so no electronic ballot of this credential counts. If you did not vote on paper, tell the registrars, then vote on paper. psephos records shows who struck you off',
+    )
+  if (isOnBoard)
+    return new OfficeError(
+      'ballot-replaced',
+      `another ballot of the same credential counts now, ${replacedBy}. If you did not vote again, somebody else has your credential: vote again, and tell the registrars`,
+    )
+  if (receipt !== undefined && height >= receipt.height)
+    return new OfficeError(
+      'board-changed',
+      `the receipt proves that the ballot was on the board at height ${receipt.height}, but a quorum certified the board without it at height ${height}. Keep the receipt: it is evidence against more than a third of the validators`,
+    )
+  return new OfficeError(
+    'ballot-missing',
+    'the ballot is not on the certified board. If you cast it a moment ago, check again soon; otherwise vote again',
+  )
+}
+
+function sayStanding(standing: Standing, draft: ElectionDraft, context: Context): void {
+  const { tracker, height, time, counts, isOnBoard, isStruckOff } = standing
+  const where = isOnBoard ? 'is on the board' : 'is not on the board'
+  context.say(
+    `${oneLine(draft.name)}\n\n  ${tracker}\n`,
+    `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${where}${
+      counts ? ' and is the one that counts for its credential' : ''
+    }.`,
+    ...(isStruckOff ? ['It does not count, because its voter was struck off after voting on paper.'] : []),
+    phaseText(standing, draft),
+  )
+}
+
+function phaseText({ phase, isStruckOff }: Standing, { closesAt }: ElectionDraft): string {
+  switch (phase) {
+    case 'open':
+      if (isStruckOff) return `The election is open until ${localTime(closesAt)}.`
+      return `The election is open until ${localTime(closesAt)}: a later ballot of this credential would count in its place.`
+    case 'abandoned':
+      return 'The election was abandoned: no ballot of it is counted.'
+    case 'draft':
+    case 'frozen':
+      return 'The election has not opened yet.'
+    case 'sorting':
+    case 'decrypting':
+    case 'tallied':
+      return `The election closed on ${localTime(closesAt)}: its ballots can no longer change.`
+  }
+}
+
+export async function runReceiptVerify(
+  file: string,
+  options: { readonly genesis: string },
+  context: Context,
+): Promise<void> {
+  const trust = await readTrust(options.genesis)
+  const verified = ofFile(file, verifyReceipt(await readText(file, RECEIPT_BYTES_MAX), trust))
+  const { election, tracker, weight, height, time, counts } = verified
+  context.say(
+    `The receipt is genuine. A quorum of the validators of "${trust.genesis.network}" signed that ballot`,
+    '',
+    `  ${tracker}`,
+    '',
+    `is on the board of election ${election} at height ${height} (${localTime(time)}).`,
+    counts
+      ? `At that height it was the ballot that counts for its credential${weight === 1n ? '' : `, of weight ${weight}`}.`
+      : 'At that height it did not count for the credential in the receipt. psephos receipt check says why.',
+  )
+  context.end({ ok: true, election, tracker, weight, height, time: isoTime(time), counts })
+}

@@ -1,0 +1,125 @@
+/** Reads answers as voters type them at a terminal. Each function returns numbers as `Choice.answers` of `psephos/client` has them, or says what is wrong. */
+import type { QuestionMethod } from '../../../client/index.ts'
+import type { ListsQuestion, Question } from '../../../core/election/index.ts'
+import { ruleText } from '../../office/drafts/preview.ts'
+import { nameKey } from '../../office/voters/names.ts'
+
+export type Choice = readonly number[]
+
+/** Reads the numbers or names of answers, separated by commas. */
+export function readChoice(question: Question, text: string): Choice | string {
+  const { answers, min, max, blank } = question
+  if (blank && isBlank(answers, text)) return [1, ...answers.map(() => 0)]
+  const chosen = new Set<number>()
+  for (const part of partsOf(answers, text)) {
+    const number = numberOf(answers, part)
+    if (number === undefined) return unknown(answers, part)
+    chosen.add(number)
+  }
+  if (chosen.size < min || chosen.size > max) return `You chose ${chosen.size}. ${ruleText(question)}.`
+  return [...(blank ? [0] : []), ...answers.map((_, i) => Number(chosen.has(i)))]
+}
+
+/** Reads candidates, who are numbered through all lists. The name of a list alone chooses all its candidates. */
+export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text: string): Choice | string {
+  const places = answers.flatMap((list, i) => list.slice(1).map((name) => ({ list: i, name })))
+  const names = places.map(({ name }) => name)
+  const lists = answers.map(([name = '']) => name)
+  const chosen = new Set<number>()
+  const named = new Set<number>()
+  for (const part of partsOf([...names, ...lists], text)) {
+    const list = lists.findIndex((name) => nameKey(name) === nameKey(part))
+    if (list >= 0) {
+      const numbers = part.normalize('NFKC').trim().split(/\s+/)
+      if (numbers.every((one) => /^\d+$/.test(one) && numberOf(names, one) !== undefined))
+        return `"${part.trim()}" is both a list and the number of a candidate. Type the names of the candidates.`
+      if (lists.findLastIndex((name) => nameKey(name) === nameKey(part)) !== list)
+        return `Several lists have the name "${part.trim()}". Type the numbers of the candidates.`
+      named.add(list)
+      continue
+    }
+    const namesakes = names.filter((name) => nameKey(name) === nameKey(part)).length
+    if (namesakes > 1)
+      return `There are ${namesakes} candidates with the name "${part.trim()}". Type a number.`
+    const number = numberOf(names, part)
+    if (number === undefined)
+      return `There is no list or candidate "${part.trim()}". Type a number, or a whole name.`
+    chosen.add(number)
+    named.add(places[number]!.list)
+  }
+  const [list, other] = [...named]
+  if (list === undefined) return 'Choose at least one candidate.'
+  if (other !== undefined)
+    return `You chose from the lists "${lists[list]}" and "${lists[other]}". Choose candidates of one list.`
+  let next = 0
+  return answers.flatMap(([, ...candidates], i) => {
+    const marks = candidates.map(() => Number(chosen.size === 0 || chosen.has(next++)))
+    return i === list ? [1, ...marks] : [0, ...marks.map(() => 0)]
+  })
+}
+
+/** Reads answers in the voter's order, best first, with `=` between equal ones. The others get no place. */
+export function readRanking(
+  answers: readonly string[],
+  { hasEqualPlaces, isBlankAllowed }: Pick<QuestionMethod, 'hasEqualPlaces' | 'isBlankAllowed'>,
+  text: string,
+): Choice | string {
+  if (isBlankAllowed && isBlank(answers, text)) return answers.map(() => 0)
+  const places = answers.map(() => 0)
+  const parts = partsOf(answers, text)
+  for (const [i, part] of parts.entries()) {
+    const equal = numberOf(answers, part) === undefined ? part.split(/[=＝]/) : [part]
+    if (equal.length > 1 && !hasEqualPlaces)
+      return 'Two answers cannot share a place here. Put one after the other.'
+    for (const one of equal) {
+      const number = numberOf(answers, one)
+      if (number === undefined) return unknown(answers, one)
+      if (places[number] !== 0) return `"${answers[number]}" has two places.`
+      places[number] = i + 1
+    }
+  }
+  return parts.length === 0 ? 'Type at least one answer, the best one first.' : places
+}
+
+/** Reads the name or number of a grade, the best one being 1. Without grades, reads a number up to `most`. */
+export function readGrade(
+  { grades, most }: Pick<QuestionMethod, 'grades' | 'most'>,
+  text: string,
+): number | string {
+  if (grades.length > 0) {
+    const grade = numberOf(grades, text)
+    return grade === undefined
+      ? `There is no grade "${text.trim()}". Type its number, or its whole name.`
+      : grade + 1
+  }
+  const typed = text.normalize('NFKC').trim()
+  return /^\d{1,3}$/.test(typed) && Number(typed) <= most
+    ? Number(typed)
+    : `Type a whole number from 0 to ${most}.`
+}
+
+/** Whether a voter types "blank", and no answer has this name. */
+export function isBlank(answers: readonly string[], text: string): boolean {
+  return nameKey(text) === 'blank' && numberOf(answers, text) === undefined
+}
+
+/** The parts between commas, or between blanks if there are only numbers. A text that is a whole name has one part. */
+function partsOf(answers: readonly string[], text: string): readonly string[] {
+  if (numberOf(answers, text) !== undefined) return [text]
+  const areNumbers = /^[\d\s]*$/.test(text.normalize('NFKC'))
+  return text.split(areNumbers ? /\s+/ : /[,;、>，；＞]/).filter((part) => part.trim() !== '')
+}
+
+/** The answer with this name or number. A name that fits several answers chooses none. */
+function numberOf(answers: readonly string[], text: string): number | undefined {
+  const alike = [...answers.keys()].filter((i) => nameKey(answers[i]!) === nameKey(text))
+  const named = alike.length > 1 ? alike.filter((i) => answers[i] === text.trim()) : alike
+  if (named.length === 1) return named[0]
+  const number = /^\d{1,3}$/.test(text.normalize('NFKC').trim()) ? Number(text.normalize('NFKC')) : 0
+  return number >= 1 && number <= answers.length ? number - 1 : undefined
+}
+
+const unknown = (answers: readonly string[], part: string): string =>
+  answers.some((answer) => nameKey(answer) === nameKey(part))
+    ? `Several answers have the name "${part.trim()}". Type a number.`
+    : `There is no answer "${part.trim()}". Type its number, or its whole name.`

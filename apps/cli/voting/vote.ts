@@ -1,0 +1,225 @@
+/**
+ * `psephos vote UUID`: encrypts a ballot on this machine, sends it to several peers, waits until it is final, and writes the receipt. With `--challenge`, the
+ * device commits to the encrypted ballot before it learns whether the ballot is cast or opened (T39).
+ */
+import { encodeQR } from 'qr'
+import type { CastBallot, CastProgress, Client, PreparedBallot } from '../../../client/index.ts'
+import { ballotName, noVoteText } from '../../../client/index.ts'
+import { fromBase64 } from '../../../core/base/index.ts'
+import type { AnyQuestion } from '../../../core/election/index.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { readText, requireFree, writeNewFile } from '../../office/files.ts'
+import { type Connection, type NetworkOptions, withNetwork } from '../../office/network.ts'
+import { tellCustody } from '../../office/records/custody.ts'
+import type { Answers, Context } from '../context.ts'
+import { readCredential } from '../credential.ts'
+import { requireOneStdin } from '../passphrase.ts'
+import { askAnswers } from './ask.ts'
+import { ballotFiles } from './ballot-files.ts'
+
+export interface VoteOptions extends NetworkOptions, Answers {
+  /** A file, or `-` for standard input. The credential itself is not accepted, because other users of the machine can see arguments. */
+  readonly credential: string
+  /** JSON, or `@FILE`. Without it, the command asks at the terminal. */
+  readonly answers?: string
+  readonly receipt?: string
+  readonly challenge?: string
+  readonly qr?: boolean
+  readonly timeout: number
+  /** The directory that keeps the signed ballot until it is final. */
+  readonly keep?: string
+  readonly ignoreEarlier?: boolean
+}
+
+/** Answers in JSON. The largest ballot has 512 choices. */
+const ANSWERS_BYTES_MAX = 16_384
+
+export async function runVote(uuid: string, options: VoteOptions, context: Context): Promise<void> {
+  requireOneStdin(options.credential, options.passphraseFile)
+  const { terminal } = context
+  const given = options.answers === undefined ? undefined : await readAnswers(options.answers)
+  if (given === undefined && (terminal === undefined || options.credential === '-'))
+    throw usageError(
+      "give the answers with --answers, for example '[[1,0]]'; without it the command asks at a terminal, and needs the credential in a file",
+    )
+  for (const path of [options.receipt, options.challenge]) if (path !== undefined) await requireFree(path)
+  const credential = await readCredential(options.credential, uuid, context)
+  const vote = async ({ client, trust }: Connection): Promise<void> => {
+    // With given answers, this runs beside the encryption, so that it costs no round trip.
+    const telling = tellCustody(client, uuid, context)
+    if (given === undefined) await telling
+    const answers = given ?? (await askAnswers(await questionsOf(client, uuid), terminal!, context))
+    const [prepared] = await Promise.all([
+      prepare(client, { uuid, credential, answers }, context).finally(() => telling),
+      telling,
+    ])
+    if (options.challenge !== undefined && (await isChallenged(prepared, context)))
+      return endChallenged(uuid, prepared, options.challenge, context)
+    const cast = await castIt(prepared, options, context)
+    await endCast(uuid, cast, { ...options, networkId: trust.networkId }, context)
+  }
+  await withNetwork(options, context, vote, { shelf: ballotFiles(options.keep) })
+}
+
+async function readAnswers(text: string): Promise<readonly (readonly number[])[]> {
+  return parseAnswers(text.startsWith('@') ? await readText(text.slice(1), ANSWERS_BYTES_MAX) : text)
+}
+
+async function questionsOf(client: Client, uuid: string): Promise<readonly AnyQuestion[]> {
+  const { draft } = orFail(await client.election(uuid)).record
+  const isNoVote = noVoteText(draft)
+  if (isNoVote !== undefined) throw new OfficeError('answers-invalid', isNoVote)
+  return draft.questions
+}
+
+/** Casts the ballot and reports its progress. If the user stops the command, the error says what may still happen to the ballot. */
+async function castIt(
+  prepared: PreparedBallot,
+  { timeout, ignoreEarlier = false }: VoteOptions,
+  context: Context,
+): Promise<CastBallot> {
+  let tracker: string | undefined
+  const onProgress = (progress: CastProgress): void => {
+    if (progress.step === 'sent' || progress.step === 'earlier') tracker = progress.tracker
+    context.progress(wordsOf(progress))
+  }
+  try {
+    const cast = await prepared.cast(timeout * 1000, { onProgress, ignoreEarlier })
+    if (!cast.ok && cast.error.code === 'earlier-not-final')
+      throw new OfficeError(
+        cast.error.code,
+        `${cast.error.detail}. To cast the new ballot anyway, add --ignore-earlier; the earlier one may then override it`,
+      )
+    return orFail(cast)
+  } catch (error) {
+    if (!(error instanceof OfficeError) || error.code !== 'interrupted' || tracker === undefined) throw error
+    throw new OfficeError(
+      'interrupted',
+      `stopped before ballot ${tracker} was final. It may still become final. If you vote again, the command first waits until this ballot is final, so that the new one counts`,
+    )
+  }
+}
+
+async function prepare(
+  client: Client,
+  vote: {
+    readonly uuid: string
+    readonly credential: string
+    readonly answers: readonly (readonly number[])[]
+  },
+  context: Context,
+): Promise<PreparedBallot> {
+  context.progress('reading the election, and encrypting the ballot on this machine')
+  const prepared = orFail(await client.prepare(vote.uuid, vote.credential, vote.answers))
+  context.progress(`encrypted; this ballot's commitment is ${prepared.commitment}`)
+  return prepared
+}
+
+/** Asks the person at the terminal, after the commitment was printed. Without a terminal, the ballot is challenged. */
+async function isChallenged({ commitment }: PreparedBallot, { terminal }: Context): Promise<boolean> {
+  if (terminal === undefined) return true
+  for (let question = `Write the commitment ${commitment} down. Then type cast or challenge: `; ; ) {
+    const answer = (await terminal.ask(question, 'shown')).trim().toLowerCase()
+    if (answer === 'cast' || answer === 'challenge') return answer === 'challenge'
+    question = 'Type cast or challenge (Ctrl-C: neither): '
+  }
+}
+
+async function endChallenged(
+  uuid: string,
+  prepared: PreparedBallot,
+  file: string,
+  context: Context,
+): Promise<void> {
+  await writeNewFile(file, prepared.challenge(), 0o600)
+  const { commitment } = prepared
+  context.say(
+    `The ballot was opened and not cast: ${file} has all the randomness that this device used to encrypt it.`,
+    `Check it on a device that you trust more than this one:\n`,
+    `  psephos challenge check ${file} --commitment ${commitment} --genesis FILE --peer ADDRESS\n`,
+    'Anybody who sees the file can see your choices. Run vote again to vote, or to challenge once more.',
+  )
+  context.end({ ok: true, election: uuid, challenged: true, commitment, challenge: file })
+}
+
+async function endCast(
+  uuid: string,
+  cast: CastBallot,
+  options: Pick<VoteOptions, 'receipt' | 'qr'> & { readonly networkId: Uint8Array },
+  context: Context,
+): Promise<void> {
+  const { tracker, height } = cast
+  context.say(`Your ballot is final (height ${height}). Its tracker:\n\n  ${tracker}\n`)
+  if (options.receipt === undefined)
+    context.say('With --receipt FILE you get a proof that anyone can verify offline.')
+  else {
+    await writeReceipt(options.receipt, cast.receipt)
+    context.say(`The receipt can be checked: psephos receipt verify ${options.receipt} --genesis FILE`)
+  }
+  const ballotId = fromBase64(tracker) ?? new Uint8Array(32)
+  const name = ballotName({ networkId: options.networkId, uuid, ballotId })
+  if (options.qr) {
+    // Drawn in its light modules, for dark terminals, and with medium error correction, because people photograph screens at an angle.
+    const code = encodeQR(name, 'ascii', { ecc: 'medium', border: 2 }).trimEnd()
+    context.say(
+      `\n${code}\n\n${name}\n`,
+      'On another device: psephos receipt check TEXT --genesis FILE --peer ADDRESS',
+    )
+  }
+  context.say(
+    'You may vote again until the election closes: the last ballot counts.',
+    'Anybody who has seen your credential or this tracker can find out whether you vote again, here or on paper.',
+  )
+  const receipt = options.receipt === undefined ? {} : { receipt: options.receipt }
+  context.end({ ok: true, election: uuid, tracker, height, ballot: name, ...receipt })
+}
+
+function wordsOf(progress: CastProgress): string {
+  switch (progress.step) {
+    case 'sent':
+      return progress.attempt === 1
+        ? `sent to several peers; its tracker is ${progress.tracker}`
+        : `sent again (attempt ${progress.attempt})`
+    case 'accepted':
+      return `taken by ${progress.peer} (${progress.peers} so far)`
+    case 'refused':
+      return `not taken by ${progress.peer}: ${progress.code}: ${progress.detail}`
+    case 'final':
+      return `final at height ${progress.height}, certified by a quorum`
+    case 'earlier':
+      return `your earlier ballot ${progress.tracker} is not final yet, so it is sent first; otherwise it could override the new one`
+    case 'earlier-final':
+      return `the earlier ballot is final at height ${progress.height}; now casting the new one`
+  }
+}
+
+/** Writes the receipt. The ballot is already final, so an error also says how to get another receipt. */
+async function writeReceipt(path: string, json: string): Promise<void> {
+  try {
+    await writeNewFile(path, json, 0o600)
+  } catch (error) {
+    if (!(error instanceof OfficeError)) throw error
+    throw new OfficeError(error.code, `the ballot is final, but ${error.message}; for a receipt, vote again`)
+  }
+}
+
+/** Parses answers from JSON: for each question, a list of numbers. The election checks later whether they fit its questions. */
+export function parseAnswers(text: string): readonly (readonly number[])[] {
+  const wrong = (): OfficeError =>
+    new OfficeError(
+      'answers-invalid',
+      "--answers must be a JSON list with a list of numbers for each question, such as '[[1,0],[0,0,1]]'; psephos vote --help says what they mean",
+    )
+  let value: unknown
+  try {
+    value = JSON.parse(text)
+  } catch {
+    throw wrong()
+  }
+  if (!Array.isArray(value) || !value.every(isAnswer)) throw wrong()
+  return value
+}
+
+function isAnswer(value: unknown): value is readonly number[] {
+  return Array.isArray(value) && value.every((item) => Number.isSafeInteger(item))
+}

@@ -1,0 +1,72 @@
+/** The files that the town keeps of an election. All of them are public. */
+import { createReadStream } from 'node:fs'
+import { stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { recordFigures } from '../../../client/index.ts'
+import { toHex, utf8 } from '../../../core/base/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { proofsPath } from '../../office/audit/proofs.ts'
+import { ZIP_BYTES_MAX } from '../../office/limits.ts'
+import { type ZippedFile, zipOf } from '../../office/zip.ts'
+import { type ElectionVisit, rollHash } from '../elections/situation.ts'
+import type { ElectionFolder } from '../folder/election.ts'
+import type { Visit } from '../page.ts'
+import { resultTable } from './tables.ts'
+
+/** Where the desk puts the public record and the report. */
+export function recordFiles({ path }: ElectionFolder): { readonly report: string; readonly archive: string } {
+  return { report: join(path, 'report.html'), archive: join(path, 'election.bel') }
+}
+
+export const KEPT = ['record', 'proofs', 'report', 'table', 'roll', 'network'] as const
+export type KeptId = (typeof KEPT)[number]
+
+export interface KeptFile extends ZippedFile {
+  readonly id: KeptId
+  readonly bytes: number
+}
+
+/** Returns the files that there are. The record and the report must have been fetched before. */
+export async function keptFiles(
+  { texts, folder: desk }: Visit,
+  { folder, reading }: ElectionVisit,
+): Promise<readonly KeptFile[]> {
+  const { report, archive } = recordFiles(folder)
+  const table = reading.value && (await resultTable(texts, recordFigures(reading.value.record)))
+  const accepted = reading.value?.record.roll
+  const roll = accepted && (await rollFile(folder, toHex(accepted.hash)))
+  const files: readonly (KeptFile | undefined)[] = await Promise.all([
+    onDisk('record', 'election.bel', archive),
+    onDisk('proofs', 'election.proofs', proofsPath(archive)),
+    onDisk('report', 'report.html', report),
+    table && { id: 'table' as const, name: 'result.xlsx', bytes: table.length, content: [table] },
+    roll === undefined ? undefined : onDisk('roll', 'roll.json', roll),
+    onDisk('network', 'genesis.json', desk.genesisPath),
+  ])
+  return files.filter((file) => file !== undefined)
+}
+
+/** Finds the file of a roll. The one that the clerk compared last need not be the accepted one. */
+async function rollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
+  for (const file of [join(path, 'credentials/roll.json'), join(path, 'roll-of-others.json')])
+    if ((await exists(file)) && (await rollHash(file, hash)) === hash) return file
+  return undefined
+}
+
+async function onDisk(id: KeptId, name: string, path: string): Promise<KeptFile | undefined> {
+  const about = await stat(path).catch(() => undefined)
+  // The file is opened only when somebody reads it.
+  const content = { [Symbol.asyncIterator]: () => createReadStream(path)[Symbol.asyncIterator]() }
+  return about && { id, name, bytes: about.size, content }
+}
+
+/** Returns the files that fit into one zip. The record alone can be too large. */
+export function zippedFiles(files: readonly KeptFile[]): readonly KeptFile[] {
+  const bytes = files.reduce((sum, file) => sum + file.bytes, 0)
+  return bytes <= ZIP_BYTES_MAX ? files : files.filter(({ id }) => id !== 'record')
+}
+
+/** Packs the files, with a text that explains them. */
+export function zipWith(story: string, files: readonly KeptFile[]): AsyncIterable<Uint8Array> {
+  return zipOf([{ name: 'README.txt', content: [utf8(story)] }, ...zippedFiles(files)])
+}

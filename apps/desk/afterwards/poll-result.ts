@@ -1,0 +1,71 @@
+/** The sum of the results of several groups that have voted on the same questions. */
+import { addFigures, type CertifiedPoll, recordFigures } from '../../../client/index.ts'
+import { isPollId } from '../../../core/ledger/index.ts'
+import { html } from '../../office/html.ts'
+import { lacksPaperTotals } from '../../office/report/figures.ts'
+import { unknownElection } from '../elections/tasks-page.ts'
+import { textLanguageForm } from '../frame/language.ts'
+import { readyText } from '../frame/parts.ts'
+import { votersTexts } from '../languages.ts'
+import { namesText } from '../names.ts'
+import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
+import { problemHtml } from '../problem.ts'
+import type { Texts } from '../texts/en.ts'
+import { dateText } from '../times.ts'
+import { noticeText, resultHtml, resultTable } from './tables.ts'
+
+export const pollResultPage: Page = { path: 'poll-result', show }
+
+/** Names the groups without a result, with votes on paper missing in the sum, or with another description. */
+export function gapsOf(
+  texts: Texts,
+  { electorates, otherDescriptions }: Pick<CertifiedPoll, 'electorates' | 'otherDescriptions'>,
+): readonly string[] {
+  const t = texts.afterwards.result
+  const silent = electorates.filter(({ read }) => read.record.result === undefined)
+  const unfinished = electorates.filter(
+    ({ read }) => read.record.result !== undefined && lacksPaperTotals(recordFigures(read.record)),
+  )
+  const names = (some: typeof electorates): string =>
+    namesText(
+      texts,
+      some.map(({ name }) => name),
+    )
+  return [
+    ...(silent.length === 0 ? [] : [t.withoutGroups(names(silent))]),
+    ...(unfinished.length === 0 ? [] : [`${names(unfinished)}: ${t.noticeWithoutPaper}`]),
+    ...(otherDescriptions === undefined ? [] : [t.otherDescriptions(namesText(texts, otherDescriptions))]),
+  ]
+}
+
+async function show(visit: Visit): Promise<Answer> {
+  const { texts, town, query } = visit
+  const t = texts.afterwards.result
+  const id = query.poll ?? ''
+  if (!isPollId(id)) return unknownElection(visit)
+  const { value: poll, problem } = await town!.poll(id)
+  const back = [linkTo('election', { election: id }), poll?.name ?? texts.elections.title] as const
+  if (poll === undefined) return { title: t.ofAll, back, body: html`${problemHtml(texts, problem)}` }
+  const all = poll.electorates.map(({ read }) => read.record)
+  const [first, ...others] = all.filter(({ result }) => result !== undefined).map(recordFigures)
+  if (first === undefined) return { title: t.ofAll, back, body: html`<p class="panel">${t.notYet}</p>` }
+  const figures = { ...addFigures([first, ...others]), name: poll.name }
+  if (query.file === 'table')
+    return {
+      content: await resultTable(texts, figures, gapsOf(texts, poll)),
+      type: 'application/octet-stream',
+      saveAs: 'result.xlsx',
+    }
+  const { page } = await visit.folder.settings.read()
+  const own = await votersTexts(visit)
+  const notice = await noticeText(own, figures, dateText(own, all[0]!.draft.closesAt), page[0])
+  return {
+    title: t.ofAll,
+    back,
+    body: html`${gapsOf(texts, poll).map((text) => html`<p class="panel">${text}</p>`)}
+${await resultHtml(texts, figures)}
+<p><a class="button secondary" href="${linkTo('poll-result', { poll: id, file: 'table' })}">${t.saveTable}</a></p>
+<h2>${t.announce}</h2>${readyText(texts, 'notice', t.notice, [notice, ...gapsOf(own, poll)].join('\n\n'))}
+${textLanguageForm(texts, own, { page: 'poll-result', id: 'notice', query: { poll: id } })}`,
+  }
+}

@@ -1,0 +1,134 @@
+/** The parts of the page of paper totals that show complete totals: before the signature, and after it. */
+import { choiceNames } from '../../../core/election/index.ts'
+import { agreedTotals, type ElectionRecord, type PaperTotals } from '../../../core/ledger/index.ts'
+import { foreign, type Html, html } from '../../office/html.ts'
+import {
+  areSameTotals,
+  type Doubt,
+  doubtsAbout,
+  fateOf,
+  lastTotals,
+  revealsVotes,
+} from '../../office/records/paper-standing.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { awaitedHtml } from '../elections/tasks-page.ts'
+import { versionOf } from '../folder/json-file.ts'
+import { actions, button, form, hidden, passphraseField } from '../frame/parts.ts'
+import { linkTo, type Mistakes, type Visit } from '../page.ts'
+import { tasksOf } from '../tasks/index.ts'
+import { totalsHtml } from './tables.ts'
+import { type Row, rowsOf, type Step, type Typed, totalsOf } from './typed.ts'
+
+/** What a registrar needs for the totals; undefined if there are none to state. */
+export interface Counting {
+  readonly record: ElectionRecord
+  readonly registrar: Uint8Array
+  readonly typed: Typed
+  readonly step: Step
+}
+
+/** Names a row without its question. */
+export function labelOf(blank: string, ballots: string, { draft }: ElectionRecord, row: Row): string {
+  const question = draft.questions[row.question ?? -1]
+  if (question === undefined || row.choice === undefined) return ballots
+  return choiceNames(question, blank)[row.choice]!
+}
+
+/** Names a row with its question. */
+export function placeOf(blank: string, ballots: string, record: ElectionRecord, row: Row): Html {
+  const question = record.draft.questions[row.question ?? -1]
+  const label = foreign(labelOf(blank, ballots, record, row))
+  return question === undefined ? label : html`${foreign(question.question)} ${label}`
+}
+
+/** The totals once more, what may be wrong with them, and the signature. */
+export function signing(
+  { texts }: Visit,
+  { uuid }: ElectionVisit,
+  { record, registrar, typed }: Counting,
+  mistakes: Mistakes,
+): Html {
+  const t = texts.afterwards.totals
+  const totals = totalsOf(record.draft.questions, typed.settled)!
+  const doubts = doubtsAbout(record, totals).map(
+    (doubt) => html`<li>${doubtText(texts, record, totals, doubt)}</li>`,
+  )
+  const warning = html`<div class="panel"><p>${t.doubtful}</p><ul>${doubts}</ul></div>`
+  return html`<p>${t.same}</p>${totalsHtml(texts, record, totals)}
+${doubts.length === 0 ? undefined : warning}
+${revealsVotes(totals) ? html`<p class="panel">${t.revealing}</p>` : undefined}
+${lastTotals(record, registrar) === undefined ? undefined : html`<p>${t.replaces}</p>`}
+${othersAgreedHtml(texts, record, totals)}
+${form(
+  'totals',
+  html`${hidden('election', uuid)}${hidden('seen', versionOf(typed))}${passphraseField(texts, 'registrar', mistakes)}
+${actions(button(t.sign(totals.ballots), 'sign'))}`,
+)}`
+}
+
+/** Shows the totals that count, if they are not these. */
+function othersAgreedHtml(
+  texts: Visit['texts'],
+  record: ElectionRecord,
+  totals: PaperTotals,
+): Html | undefined {
+  const agreed = agreedTotals(record)
+  if (agreed === undefined || areSameTotals(agreed, totals)) return undefined
+  return html`<p>${texts.afterwards.totals.othersAgreed}</p>${totalsHtml(texts, record, agreed)}`
+}
+
+function doubtText(
+  { afterwards }: Visit['texts'],
+  record: ElectionRecord,
+  totals: PaperTotals,
+  doubt: Doubt,
+): Html {
+  const t = afterwards.totals
+  if (doubt.kind === 'over-roll') return html`${t.overRoll}`
+  if (doubt.kind === 'other-number') return html`${t.otherNumber(totals.ballots, doubt.struck)}`
+  return html`${foreign(record.draft.questions[doubt.question]!.question)} ${t.doubts[doubt.kind]}`
+}
+
+/** What this registrar has stated, who agrees, and who is awaited. */
+export function standing(visit: Visit, election: ElectionVisit, { record, registrar }: Counting): Html {
+  const { texts } = visit
+  const t = texts.afterwards.totals
+  const { situation, uuid } = election
+  const own = lastTotals(record, registrar)!
+  const { totals } = own
+  const fate = fateOf(record, own)
+  const verdicts = {
+    agreed: t.agreed,
+    waiting: t.stated,
+    challenging: t.challenging,
+    overruled: t.overruled,
+    'over-roll': t.overRoll,
+  }
+  const task = tasksOf(situation).find(({ id }) => id === 'totals')
+  const others = (record.paper?.totals ?? []).filter(
+    (stated) => !areSameTotals(stated.totals, totals) && fateOf(record, stated) !== 'overruled',
+  )
+  const differences = others.map((stated) => {
+    const name = situation.nameOf(record.draft.registrars[stated.registrar]!)
+    const places = rowsThatDiffer(record, totals, stated.totals).map(
+      (row) => html`<li>${placeOf(t.blank, t.ballots, record, row)}</li>`,
+    )
+    return html`<li>${t.otherTotals(name)}
+<ul>${places}</ul></li>`
+  })
+  const result = linkTo('result', { election: uuid })
+  const toResult = html`<p><a class="button" href="${result}">${texts.elections.tasks.result}</a></p>`
+  return html`<p class="panel">${verdicts[fate]}</p>${totalsHtml(texts, record, totals)}
+${othersAgreedHtml(texts, record, totals)}
+${differences.length === 0 ? undefined : html`<div class="panel"><p>${t.disagree}</p><ul>${differences}</ul></div>`}
+${task && awaitedHtml(visit, election, task)}
+${task?.state === 'done' ? toResult : undefined}`
+}
+
+function rowsThatDiffer({ draft }: ElectionRecord, one: PaperTotals, other: PaperTotals): readonly Row[] {
+  return rowsOf(draft.questions).filter(({ question, choice }) =>
+    question === undefined || choice === undefined
+      ? one.ballots !== other.ballots
+      : one.counts[question]?.[choice] !== other.counts[question]?.[choice],
+  )
+}

@@ -1,0 +1,113 @@
+/**
+ * The totals of the paper ballots as two people type them, one after the other. Where both agree, a number is settled. The others must be counted and typed again by both.
+ * Neither person sees the numbers of the other.
+ */
+import { join } from 'node:path'
+import * as z from 'zod'
+import { type AnyQuestion, choiceCount } from '../../../core/election/index.ts'
+import type { PaperTotals } from '../../../core/ledger/index.ts'
+import { areSameTotals } from '../../office/records/paper-standing.ts'
+import type { ElectionFolder } from '../folder/election.ts'
+import { JsonFile } from '../folder/json-file.ts'
+
+/** A number that people type. Without `question`, it is the number of ballots. */
+export interface Row {
+  readonly key: string
+  readonly question?: number
+  /** As in the election's result: the blank vote comes first if the question allows it. */
+  readonly choice?: number
+}
+
+/** Numbers by the keys of their rows. */
+export type Numbers = Readonly<Record<string, number>>
+
+/** The content of `totals.json`. */
+export interface Typed {
+  readonly version: 1
+  /** What both people have typed. */
+  readonly settled: Numbers
+  /** What the first person has typed; undefined if it is the first person's turn. */
+  readonly first?: Numbers | undefined
+  /** Whether the totals are typed although this registrar has stated some before. */
+  readonly isAgain: boolean
+  /** The number of this registrar's statement after which the people began to type again. */
+  readonly after?: number | undefined
+}
+
+const NUMBERS = z.record(z.string(), z.int().min(0))
+const TYPED = z.looseObject({
+  version: z.literal(1),
+  settled: NUMBERS.default({}),
+  first: NUMBERS.optional(),
+  isAgain: z.boolean().default(false),
+  after: z.int().optional(),
+}) as z.ZodType<Typed>
+
+export function typedFile({ path }: ElectionFolder): JsonFile<Typed> {
+  return new JsonFile(join(path, 'totals.json'), TYPED, { version: 1 })
+}
+
+/** Returns all rows of an election: first the ballots, then each choice of each question. */
+export function rowsOf(questions: readonly AnyQuestion[]): readonly Row[] {
+  return [
+    { key: 'ballots' },
+    ...questions.flatMap((asked, question) =>
+      Array.from({ length: choiceCount(asked) }, (_, choice) => {
+        return { key: `votes-${question + 1}-${choice + 1}`, question, choice }
+      }),
+    ),
+  ]
+}
+
+/** Returns the rows that people still have to type. */
+export function rowsLeft(rows: readonly Row[], { settled }: Typed): readonly Row[] {
+  return rows.filter(({ key }) => settled[key] === undefined)
+}
+
+/** Takes the numbers of the next person. After the second one, the numbers on which both agree are settled. */
+export function takeNumbers(typed: Typed, numbers: Numbers): Typed {
+  const { first, settled } = typed
+  if (first === undefined) return { ...typed, first: numbers }
+  const same = Object.entries(numbers).filter(([key, number]) => first[key] === number)
+  return { ...typed, first: undefined, settled: { ...settled, ...Object.fromEntries(same) } }
+}
+
+/** Returns the totals; undefined if a number is missing. */
+export function totalsOf(questions: readonly AnyQuestion[], numbers: Numbers): PaperTotals | undefined {
+  const rows = rowsOf(questions)
+  if (rows.some(({ key }) => numbers[key] === undefined)) return undefined
+  const counts = questions.map((_, i) =>
+    rows.flatMap(({ key, question }) => (question === i ? [BigInt(numbers[key]!)] : [])),
+  )
+  return { ballots: numbers.ballots!, counts }
+}
+
+/** What the page of totals asks for next. */
+export type Step = 'first' | 'second' | 'sign' | 'stated'
+
+/**
+ * Returns the next step. `stated` are the last totals of this registrar in the network. `overruled` is the number of
+ * that statement if it was overruled: then the same totals can be signed again, but only after both people have typed
+ * them again.
+ */
+export function stepOf(
+  questions: readonly AnyQuestion[],
+  typed: Typed,
+  stated: PaperTotals | undefined,
+  overruled?: number,
+): Step {
+  const totals = totalsOf(questions, typed.settled)
+  if (totals !== undefined) {
+    if (stated === undefined || !areSameTotals(stated, totals)) return 'sign'
+    return overruled !== undefined && typed.after === overruled ? 'sign' : 'stated'
+  }
+  const isBegun = typed.first !== undefined || Object.keys(typed.settled).length > 0
+  if (stated !== undefined && !typed.isAgain && !isBegun) return 'stated'
+  return typed.first === undefined ? 'first' : 'second'
+}
+
+/** Reads a number as people write it, perhaps with blanks between the thousands. Undefined if it is none. */
+export function numberIn(text: string): number | undefined {
+  const digits = text.normalize('NFKC').replace(/[\s'’]/g, '')
+  return /^\d{1,10}$/.test(digits) ? Number(digits) : undefined
+}

@@ -1,0 +1,26 @@
+/** The files that the pages of the desk load: style, script and icon, and those of the voters' page for drafts. `scripts/build/desk.ts` makes them. */
+import { existsSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+const TYPES: Readonly<Record<string, string>> = {
+  'style.css': 'text/css; charset=utf-8',
+  'script.js': 'text/javascript; charset=utf-8',
+  'voters.css': 'text/css; charset=utf-8',
+  'voters.js': 'text/javascript; charset=utf-8',
+  'icon.svg': 'image/svg+xml',
+}
+
+export function isAsset(name: string): boolean {
+  return Object.hasOwn(TYPES, name)
+}
+
+/** Reads a file from beside the compiled command, or from the `dist/` of a checkout. */
+export async function readAsset(name: string): Promise<{ readonly content: Buffer; readonly type: string }> {
+  const places = ['../desk', '../../dist/desk'].map((place) => fileURLToPath(new URL(place, import.meta.url)))
+  const directory = places.find((place) => existsSync(join(place, 'script.js')))
+  if (directory === undefined)
+    throw new Error(`there is no ${join(places[0]!, name)}: run npm run build, or install psephos again`)
+  return { content: await readFile(join(directory, name)), type: TYPES[name]! }
+}

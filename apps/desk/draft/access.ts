@@ -1,0 +1,82 @@
+/** What the form and the preview of a draft say about how voters get onto the list, and about the dates of an exchange. */
+import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { withoutExchange } from '../../office/drafts/exchange-field.ts'
+import {
+  type ExchangePlan,
+  type ExchangeSurroundings,
+  planExchanges,
+} from '../../office/drafts/exchange-plan.ts'
+import { type Html, html } from '../../office/html.ts'
+import { EXCHANGE_VOTERS_MIN } from '../../office/limits.ts'
+import type { Form } from '../forms.ts'
+import { choices } from '../frame/parts.ts'
+import type { Mistakes } from '../page.ts'
+import type { Texts } from '../texts/en.ts'
+import { zonedText } from '../times.ts'
+import { ACCESSES, accessOf, type DraftContent } from './content.ts'
+
+export function accessField(texts: Texts, draft: DraftContent, mistakes: Mistakes): Html {
+  const t = texts.enrolment
+  const options = ACCESSES.map((value) => ({ value, ...t.access[value] }))
+  return choices({ name: 'access', legend: t.howToEnter, value: accessOf(draft), options }, mistakes)
+}
+
+/** Reads the field. Times of an exchange that only the file can name stay. */
+export function exchangeFrom(form: Form, { exchange }: DraftContent): DraftContent['exchange'] {
+  const access = form.text('access')
+  if (access === 'log-in') return false
+  if (access !== 'hidden') return undefined
+  return typeof exchange === 'object' ? exchange : true
+}
+
+/** Plans the exchange of a draft, or that of the first of several groups; undefined if there is none. Refuses times that leave no room for it. */
+export function planOf(
+  content: DraftContent,
+  draft: ElectionDraft,
+  surroundings: Pick<ExchangeSurroundings, 'now' | 'parameters' | 'listed'>,
+): Result<ExchangePlan | undefined, Refusal> {
+  const read = withoutExchange(content)
+  if (!read.ok) return read
+  const { exchange, ofElectorates = [exchange] } = read.value
+  const elections = ofElectorates.flatMap((one) => (one ? [{ election: draft, exchange: one }] : []))
+  const plans = planExchanges(elections, { ...surroundings, timeZone: content.timeZone })
+  return plans.ok ? ok(plans.value[0]) : plans
+}
+
+/** What people do before the vote and until when, as rows of facts. */
+export function accessFacts(
+  texts: Texts,
+  content: DraftContent,
+  draft: ElectionDraft,
+  plan: ExchangePlan | undefined,
+): readonly (readonly [string, Html])[] {
+  const t = texts.enrolment
+  const access = accessOf(content)
+  const isForGroups = content.electorates !== undefined
+  const hint = isForGroups && access === 'hidden' ? t.oneVoteEach : t.access[access].hint
+  const row = [t.howToEnter, html`${t.access[access].text}<br>${hint}`] as const
+  if (access === 'letters') return []
+  const at = (time: number): string => zonedText(texts, time, content.timeZone)
+  if (plan === undefined) return [row, [t.schedule, html`${t.enrolBefore(at(draft.opensAt))}`]]
+  const { first, reserve, sizes, safeOpensAt, safeExchangeAt, signingMs } = plan
+  const few = sizes.flatMap(({ voters = EXCHANGE_VOTERS_MIN }) =>
+    voters < EXCHANGE_VOTERS_MIN ? [voters] : [],
+  )
+  const steps = [
+    t.enrolBefore(at(first.opensAt)),
+    t.exchangeAt(at(first.opensAt), at(first.closesAt)),
+    ...(reserve === undefined ? [] : [t.reserveAt(at(reserve.opensAt))]),
+    t.listBefore(at(draft.opensAt)),
+  ]
+  const warned = few.length === 0 ? row[1] : html`${row[1]}<br><strong>${t.fewAlike(few.join(', '))}</strong>`
+  const tight = [
+    ...(safeOpensAt === undefined ? [] : [t.tightExchange(at(safeOpensAt))]),
+    ...(safeExchangeAt === undefined ? [] : [t.earlyExchange(at(safeExchangeAt))]),
+    ...(signingMs === undefined ? [] : [t.shortSigning]),
+  ].map((text) => html`<p><strong>${text}</strong></p>`)
+  return [
+    [row[0], warned],
+    [t.schedule, html`<ul>${steps.map((step) => html`<li>${step}</li>`)}</ul>${tight}`],
+  ]
+}

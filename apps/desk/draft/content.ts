@@ -1,0 +1,114 @@
+/** The draft of an election while it is being written: the file that `psephos election draft` takes, with parts that may still be missing. */
+import * as z from 'zod'
+import type { AnyQuestion, Question } from '../../../core/election/index.ts'
+import { readQuestions } from '../../office/drafts/questions.ts'
+import { machineTimeZone } from '../../office/local-time.ts'
+
+/** A question whose answers voters rank, or grade. */
+export interface CountedQuestion {
+  readonly question: string
+  readonly answers: readonly string[]
+  /** One that `psephos election draft` knows. The form offers the first three. */
+  readonly method: string
+  readonly seats?: number
+  readonly grades?: readonly string[]
+}
+
+/** A question in the form of the file. */
+export type DraftQuestion = Question | CountedQuestion
+
+export function isCounted(question: DraftQuestion): question is CountedQuestion {
+  return 'method' in question
+}
+
+/** Other fields of the file, such as `trustees`, are kept. */
+export interface DraftContent {
+  readonly uuid: string
+  readonly name: string
+  readonly description: string
+  readonly questions: readonly DraftQuestion[]
+  /** `2027-05-02 08:00` by the clocks of the time zone. A date or a time alone if the other one is missing. */
+  readonly opensAt: string
+  readonly closesAt: string
+  readonly timeZone: string
+  /** The groups that vote apart, by name or with fields of their own. Missing if all voters are on one list. */
+  readonly electorates?: readonly (string | { readonly name: string })[]
+  /** Missing if voters get voting codes; `false` if they log in. With anything else, an exchange also hides who votes. */
+  readonly exchange?: boolean | object
+}
+
+/** How voters get onto the list: by a voting code, by a log-in, or by a log-in and an exchange that hides who votes. */
+export const ACCESSES = ['letters', 'log-in', 'hidden'] as const
+export type Access = (typeof ACCESSES)[number]
+
+export function accessOf({ exchange }: Pick<DraftContent, 'exchange'>): Access {
+  if (exchange === undefined) return 'letters'
+  return exchange === false ? 'log-in' : 'hidden'
+}
+
+const QUESTION = z.object({
+  question: z.string(),
+  answers: z.array(z.string()),
+  blank: z.boolean().default(false),
+  min: z.int(),
+  max: z.int(),
+})
+
+const COUNTED = z.looseObject({
+  question: z.string(),
+  answers: z.array(z.string()),
+  method: z.string(),
+  seats: z.int().optional(),
+  grades: z.array(z.string()).optional(),
+})
+
+/** The form of the file. */
+export const draftContent: z.ZodType<DraftContent> = z.looseObject({
+  uuid: z.string(),
+  name: z.string().default(''),
+  description: z.string().default(''),
+  questions: z.array(z.union([COUNTED, QUESTION])).default([]),
+  opensAt: z.string().default(''),
+  closesAt: z.string().default(''),
+  timeZone: z.string().default(machineTimeZone),
+  electorates: z.array(z.union([z.string(), z.looseObject({ name: z.string() })])).optional(),
+  exchange: z.union([z.boolean(), z.looseObject({})]).optional(),
+}) as z.ZodType<DraftContent>
+
+export const NO_DRAFT: Omit<DraftContent, 'uuid' | 'timeZone'> = {
+  name: '',
+  description: '',
+  questions: [],
+  opensAt: '',
+  closesAt: '',
+}
+
+/** Usual kinds of questions. */
+export const TEMPLATES = ['yes-no', 'one', 'several', 'ranking', 'grades'] as const
+export type Template = (typeof TEMPLATES)[number]
+
+/** The texts of a new question, in the language of the desk. */
+export interface UsualTexts {
+  readonly yesNo: readonly string[]
+  readonly counted: { readonly usualGrades: readonly string[] }
+}
+
+/** Returns a new question of a kind. */
+export function questionOf(template: Template, { yesNo, counted }: UsualTexts): DraftQuestion {
+  const answers = template === 'yes-no' ? yesNo : ['', '', '']
+  if (template === 'ranking') return { question: '', answers, ...methodFor(1) }
+  if (template === 'grades')
+    return { question: '', answers, method: 'majority-judgment', grades: counted.usualGrades }
+  return { question: '', answers, blank: true, min: 1, max: template === 'several' ? 2 : 1 }
+}
+
+/** How rankings are counted for a number of seats. */
+export function methodFor(seats: number): Pick<CountedQuestion, 'method' | 'seats'> {
+  return seats > 1 ? { method: 'stv', seats } : { method: 'instant-runoff' }
+}
+
+/** The questions in the form that the network takes; none if they are not finished. */
+export function finishedQuestions({ questions }: Pick<DraftContent, 'questions'>): readonly AnyQuestion[] {
+  const read = readQuestions(questions)
+  return read.ok ? read.value : []
+}

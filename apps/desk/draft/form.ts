@@ -1,0 +1,205 @@
+/** The form of a draft: draws it, and reads it when it comes back. */
+import { randomUUID } from 'node:crypto'
+import { type Html, html } from '../../office/html.ts'
+import type { Form } from '../forms.ts'
+import { actions, attributesOf, button, field, form, hidden, mistakeAt } from '../frame/parts.ts'
+import type { Mistakes } from '../page.ts'
+import type { Texts } from '../texts/en.ts'
+import { accessField, exchangeFrom } from './access.ts'
+import { type DraftContent, type DraftQuestion, draftContent, isCounted, methodFor } from './content.ts'
+import { answerField, gradesField, partsOf, questionField } from './mistakes.ts'
+import { groupsFrom, votersFields, zoneField } from './more-fields.ts'
+import { warningsHtml } from './preview.ts'
+import type { DraftWarning } from './warnings.ts'
+
+const TIMES = ['opens', 'closes'] as const
+
+export interface DraftView {
+  readonly draft: DraftContent
+  /** Names the content that the form was filled from. */
+  readonly version: string
+  readonly mistakes: Mistakes
+  readonly warnings: readonly DraftWarning[]
+}
+
+export function draftForm(texts: Texts, { draft, version, mistakes, warnings }: DraftView): Html {
+  const t = texts.draft
+  const content = html`${hidden('election', draft.uuid)}${hidden('version', version)}${hidden('window', randomUUID())}
+${defaultButton(texts)}
+${field({ name: 'name', label: t.name, hint: t.nameHint, value: draft.name }, mistakes)}
+${field({ name: 'description', label: t.description, hint: t.descriptionHint, value: draft.description, lines: 4 }, mistakes)}
+${draft.questions.map((question, i) => questionPart(texts, question, i, draft.questions.length, mistakes))}
+${actions(button(t.addQuestion, 'add-question', 'secondary'))}
+${votersFields(texts, draft, mistakes)}
+${accessField(texts, draft, mistakes)}
+<h2>${t.dates}</h2>
+${zoneField(texts, draft.timeZone)}
+${TIMES.map((name) => timeFields(texts, name, name === 'opens' ? draft.opensAt : draft.closesAt, mistakes))}
+${warningsHtml(texts, warnings)}
+${actions(button(t.check, 'check'), button(texts.save, 'save', 'secondary'))}
+<p class="quiet">${t.savedByItself}</p>
+<p role="status" id="saving" data-saved="${t.saved}" data-unsaved="${t.unsaved}"></p>`
+  return form('draft', content, { 'data-saves': 'saving' })
+}
+
+/** The Enter key presses the first button of a form, which must not remove anything. */
+function defaultButton(texts: Texts): Html {
+  return html`<button type="submit" name="does" value="save" class="heard" tabindex="-1">${texts.save}</button>`
+}
+
+function questionPart(
+  texts: Texts,
+  asked: DraftQuestion,
+  i: number,
+  count: number,
+  mistakes: Mistakes,
+): Html {
+  const t = texts.draft
+  const { question, answers } = asked
+  const number = i + 1
+  const answerRows = answers.map(
+    (
+      answer,
+      k,
+    ) => html`<div class="row">${field({ name: answerField(i, k), label: t.answer(k + 1), value: answer }, mistakes)}
+${answers.length > 1 ? html`<button type="submit" name="does" value="remove-answer-${number}-${k + 1}" class="plain" aria-label="${t.removeAnswerOf(k + 1, number)}">${t.remove}</button>` : undefined}</div>`,
+  )
+  return html`<fieldset class="part"><legend><h2>${count === 1 ? t.question : t.questionOf(number)}</h2></legend>
+${field({ name: questionField(i), label: t.questionText, value: question, lines: 2 }, mistakes)}
+${answerRows}
+${actions(button(t.addAnswer, `add-answer-${number}`, 'secondary'))}
+${rulePart(texts, asked, i, mistakes)}
+${count > 1 ? button(t.removeQuestion(number), `remove-question-${number}`, 'plain') : undefined}
+</fieldset>`
+}
+
+/** How many answers voters may choose, or how their rankings or grades are counted. */
+function rulePart(texts: Texts, question: DraftQuestion, i: number, mistakes: Mistakes): Html {
+  const t = texts.draft
+  const number = i + 1
+  const most = { min: 1, max: question.answers.length, class: 'short' }
+  if (!isCounted(question)) {
+    const { max, blank } = question
+    return html`${field({ name: `max-${number}`, label: t.max, hint: t.maxHint, value: String(max), type: 'number', more: most })}
+<label class="choice"><input type="checkbox" name="blank-${number}" value="yes"${blank ? html` checked` : undefined}> <span>${t.blank}</span></label>`
+  }
+  const { grades, seats = 1 } = question
+  const { counted } = t
+  const rule =
+    grades === undefined
+      ? field({
+          name: `seats-${number}`,
+          label: counted.seats,
+          hint: counted.seatsHint,
+          value: String(seats),
+          type: 'number',
+          more: most,
+        })
+      : field(
+          {
+            name: gradesField(i),
+            label: counted.grades,
+            hint: counted.gradesHint,
+            value: grades.join('\n'),
+            lines: 5,
+          },
+          mistakes,
+        )
+  return html`${rule}<p class="quiet">${counted.published}</p>`
+}
+
+function timeFields(texts: Texts, name: (typeof TIMES)[number], value: string, mistakes: Mistakes): Html {
+  const t = texts.draft
+  const { date, time } = partsOf(value)
+  const part = (kind: 'date' | 'time', content: string): Html => {
+    const id = `${name}-${kind}`
+    return html`<span><label for="${id}">${t[kind]}</label> <input type="${kind}"${attributesOf({ id, name: id, value: content, ...(mistakes[id] !== undefined && { 'aria-invalid': 'true', 'aria-describedby': `${id}-mistake` }) })}></span>`
+  }
+  return html`<fieldset class="times"><legend class="field">${t[name]}</legend>
+${(['date', 'time'] as const).map((kind) => mistakeAt(`${name}-${kind}`, mistakes))}
+<div>${part('date', date)} ${part('time', time)}</div></fieldset>`
+}
+
+/** Reads the form, and does what its button says: adds or removes a question or an answer. Other fields of the draft stay as they are. */
+export function draftFrom(form: Form, before: DraftContent): DraftContent {
+  const numbers = (pattern: RegExp): readonly number[] =>
+    form.names.flatMap((name) => {
+      const found = pattern.exec(name)
+      return found === null ? [] : [Number(found[1])]
+    })
+  const questions = numbers(/^question-(\d+)$/).map((number, i): DraftQuestion => {
+    const answers = numbers(new RegExp(`^answer-${number}-(\\d+)$`)).map((k) =>
+      form.text(`answer-${number}-${k}`),
+    )
+    const count = (field: string): number =>
+      Math.max(1, Math.min(answers.length, Math.trunc(Number(form.text(`${field}-${number}`))) || 1))
+    const question = form.text(`question-${number}`)
+    const known = before.questions[i]
+    const kept = known !== undefined && isCounted(known) ? known : undefined
+    if (form.names.includes(`grades-${number}`)) {
+      const grades = linesOf(form.text(`grades-${number}`))
+      return { method: 'majority-judgment', ...kept, question, answers, grades }
+    }
+    if (form.names.includes(`seats-${number}`)) {
+      const seats = count('seats')
+      // A method that only the file can name stays, if it elects as many.
+      return kept !== undefined && (kept.seats ?? 1) === seats
+        ? { ...kept, question, answers }
+        : { ...methodFor(seats), question, answers }
+    }
+    const max = count('max')
+    const min = Math.min(known === undefined || isCounted(known) ? 1 : known.min, max)
+    return {
+      question,
+      answers,
+      blank: form.text(`blank-${number}`) === 'yes',
+      ...{ min, max },
+    }
+  })
+  const time = (name: string): string => `${form.text(`${name}-date`)} ${form.text(`${name}-time`)}`.trim()
+  const { electorates: _, exchange: __, ...others } = before
+  const groups = groupsFrom(form, before)
+  const exchange = exchangeFrom(form, before)
+  // The schema puts the fields in the order in which the file is read again, so that the same content has the same version.
+  return draftContent.parse({
+    ...others,
+    name: form.text('name').replace(/\s+/g, ' '),
+    description: form.text('description'),
+    questions: changed(questions, form.text('does')),
+    opensAt: time('opens'),
+    closesAt: time('closes'),
+    timeZone: form.text('zone') || before.timeZone,
+    ...(groups && { electorates: groups }),
+    ...(exchange !== undefined && { exchange }),
+  })
+}
+
+function linesOf(text: string): readonly string[] {
+  return text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trim()]))
+}
+
+function changed(questions: readonly DraftQuestion[], does: string): readonly DraftQuestion[] {
+  const [, act, what, question = 0, answer = 0] =
+    /^(add|remove)-(question|answer)-?(\d*)-?(\d*)$/.exec(does) ?? []
+  if (act === undefined) return questions
+  if (what === 'question')
+    return act === 'add'
+      ? [...questions, { question: '', answers: ['', ''], blank: true, min: 1, max: 1 }]
+      : questions.filter((_, i) => i !== Number(question) - 1)
+  return questions.map((one, i) => {
+    if (i !== Number(question) - 1) return one
+    const answers =
+      act === 'add' ? [...one.answers, ''] : one.answers.filter((_, k) => k !== Number(answer) - 1)
+    if (isCounted(one)) return { ...one, answers }
+    const max = Math.min(one.max, answers.length)
+    return { ...one, answers, max, min: Math.min(one.min, max) }
+  })
+}
+
+/** The field that was added by a button, for the focus; undefined if there is none. */
+export function addedField(does: string, { questions }: DraftContent): string | undefined {
+  if (does === 'add-question') return questionField(questions.length - 1)
+  const number = Number(/^add-answer-(\d+)$/.exec(does)?.[1])
+  const question = questions[number - 1]
+  return question && answerField(number - 1, question.answers.length - 1)
+}

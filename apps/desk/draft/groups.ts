@@ -1,0 +1,113 @@
+/**
+ * Several groups of voters who answer the same questions, each with its own list of voters and result: a poll. Its elections get their ids when it is published. From then on,
+ * each group has a folder of its own beside that of the draft, and `groups.json` names them.
+ */
+import { join } from 'node:path'
+import * as z from 'zod'
+import { ok, type Refusal, type Result, toHex } from '../../../core/base/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { type DraftSurroundings, readDraft } from '../../office/drafts/draft-file.ts'
+import { withoutExchange } from '../../office/drafts/exchange-field.ts'
+import { identifiedDrafts, readPollDraft } from '../../office/drafts/poll-file.ts'
+import { orFail } from '../../office/error.ts'
+import { replaceFile } from '../../office/files.ts'
+import { membersOf } from '../elections/members.ts'
+import { ElectionFolder } from '../folder/election.ts'
+import type { DeskFolder } from '../folder/folder.ts'
+import { JsonFile } from '../folder/json-file.ts'
+import type { Town } from '../network/network-cache.ts'
+import { keepProofreader, proofreaderOf } from '../trial/record.ts'
+import type { DraftContent } from './content.ts'
+
+/** Returns the names of the groups; none if all voters are on one list. */
+export function groupNames({ electorates = [] }: DraftContent): readonly string[] {
+  return electorates.map((one) => (typeof one === 'string' ? one : one.name))
+}
+
+/** The content of `groups.json`. */
+interface Groups {
+  readonly version: 1
+  /** The id of the poll; empty before it is published. */
+  readonly poll: string
+  readonly elections: readonly string[]
+}
+
+const GROUPS: z.ZodType<Groups> = z.looseObject({
+  version: z.literal(1),
+  poll: z.string().default(''),
+  elections: z.array(z.string()).default([]),
+})
+
+function groupsFile({ path }: ElectionFolder): JsonFile<Groups> {
+  return new JsonFile(join(path, 'groups.json'), GROUPS, { version: 1 })
+}
+
+/**
+ * Returns the id of the poll that was made from a draft; undefined if the network does not have all its elections.
+ * The id is a hash over the administrator's key too, so elections of another administrator do not count.
+ */
+export async function publishedPoll(folder: ElectionFolder, town: Town): Promise<string | undefined> {
+  const { poll } = await groupsFile(folder).read()
+  return poll !== '' && (await membersOf(town, poll)) !== undefined ? poll : undefined
+}
+
+/** Returns the ids under which a poll and its groups were sent; none before that. */
+export async function sentGroups(folder: ElectionFolder): Promise<readonly string[]> {
+  const { poll, elections } = await groupsFile(folder).read()
+  return poll === '' ? elections : [...elections, poll]
+}
+
+/** The file of a poll for the command: the draft without its id, because the ids of a poll follow from its content. */
+function pollFile({ uuid: _, ...content }: DraftContent): Omit<DraftContent, 'uuid'> {
+  return content
+}
+
+/** Reads a draft as the command does, with every limit of the network. Returns the first election of a poll: it has the questions and times of all. */
+export function readFirst(
+  draft: DraftContent,
+  surroundings: DraftSurroundings,
+): Result<ElectionDraft, Refusal<'draft-invalid'>> {
+  const divided = withoutExchange(draft.electorates === undefined ? draft : pollFile(draft))
+  if (!divided.ok) return divided
+  if (draft.electorates === undefined) return readDraft(divided.value.draft, surroundings)
+  const poll = readPollDraft(divided.value.draft, surroundings)
+  return poll.ok ? ok(poll.value.drafts[0]!) : poll
+}
+
+/** A poll that is ready to be published. */
+export interface ReadyPoll {
+  /** The path of the file that `psephos election draft` takes. */
+  readonly file: string
+  readonly drafts: readonly ElectionDraft[]
+  /** Prepares the folders of the groups. It comes before the first election is sent, because the desk may be killed then. */
+  readonly keep: () => Promise<void>
+}
+
+/** Writes the file of a poll and computes its ids. */
+export async function preparePoll(
+  desk: DeskFolder,
+  folder: ElectionFolder,
+  origin: { readonly networkId: Uint8Array; readonly administrator: Uint8Array },
+  surroundings: DraftSurroundings,
+): Promise<ReadyPoll> {
+  const draft = await folder.draft.read()
+  const content = pollFile(draft)
+  const file = join(folder.path, 'poll.json')
+  await replaceFile(file, `${JSON.stringify(content, null, 2)}\n`, 0o600)
+  const poll = orFail(readPollDraft(orFail(withoutExchange(content)).draft, surroundings))
+  const { id, drafts } = orFail(identifiedDrafts(poll, origin))
+  const keep = async (): Promise<void> => {
+    const { electorates: _, ...common } = draft
+    const proofreader = await proofreaderOf(folder)
+    const publisher = toHex(origin.administrator)
+    for (const { uuid, name } of drafts) {
+      const group = new ElectionFolder(desk, uuid)
+      await group.journal.change((journal) => ({ ...journal, publisher }))
+      await group.draft.change(() => ({ ...common, uuid, name }))
+      await keepProofreader(group, proofreader)
+    }
+    const elections = drafts.map(({ uuid }) => uuid)
+    await groupsFile(folder).change((groups) => ({ ...groups, poll: id, elections }))
+  }
+  return { file, drafts, keep }
+}

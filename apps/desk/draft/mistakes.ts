@@ -1,0 +1,77 @@
+/** Checks a draft while it is being written. Returns sentences for the fields of the form; none means that it can be published. */
+
+import { MAX_ELECTORATES } from '../../../core/ledger/index.ts'
+import { readTime } from '../../office/reading/times.ts'
+import { nameKey } from '../../office/voters/names.ts'
+import type { Mistakes } from '../page.ts'
+import type { Texts } from '../texts/en.ts'
+import { type DraftContent, isCounted } from './content.ts'
+import { groupNames } from './groups.ts'
+
+/** The names of the fields of a question and of its answers. */
+export const questionField = (i: number): string => `question-${i + 1}`
+export const gradesField = (i: number): string => `grades-${i + 1}`
+export const answerField = (i: number, k: number): string => `answer-${i + 1}-${k + 1}`
+
+export function mistakesOf(draft: DraftContent, now: number, texts: Texts): Mistakes {
+  const t = texts.draft.mistakes
+  const mistakes: Record<string, string> = {}
+  if (draft.name === '') mistakes.name = t.name
+  if (draft.questions.length === 0) mistakes[''] = t.questions
+  for (const [i, asked] of draft.questions.entries()) {
+    const { question, answers } = asked
+    if (isCounted(asked) && asked.grades !== undefined && asked.grades.length < 2)
+      mistakes[gradesField(i)] = texts.draft.counted.fewGrades(i + 1)
+    if (question.trim() === '') mistakes[questionField(i)] = t.question(i + 1)
+    const seen = new Map<string, number>()
+    for (const [k, answer] of answers.entries()) {
+      const earlier = seen.get(nameKey(answer))
+      if (answer.trim() === '') mistakes[answerField(i, k)] = t.answer(i + 1, k + 1)
+      else if (earlier !== undefined) mistakes[answerField(i, k)] = t.sameAnswer(i + 1, earlier + 1, k + 1)
+      else seen.set(nameKey(answer), k)
+    }
+    if (answers.length < 2) mistakes[questionField(i)] ??= t.answers(i + 1)
+  }
+  return { ...mistakes, ...mistakeInGroups(draft, texts), ...mistakesInTimes(draft, now, texts) }
+}
+
+function mistakeInGroups(draft: DraftContent, texts: Texts): Mistakes {
+  if (draft.electorates === undefined) return {}
+  const t = texts.draft.mistakes
+  const names = groupNames(draft)
+  const twice = names.find((name, i) => names.findIndex((one) => nameKey(one) === nameKey(name)) < i)
+  // The names of elections in a poll are written as "Poll: Group".
+  const divided = names.find((name) => name.includes(': '))
+  if (names.length < 2) return { groups: t.groups }
+  if (names.length > MAX_ELECTORATES) return { groups: t.manyGroups(names.length, MAX_ELECTORATES) }
+  if (twice !== undefined) return { groups: t.sameGroup(twice) }
+  return divided === undefined ? {} : { groups: t.colonInGroup(divided) }
+}
+
+function mistakesInTimes({ opensAt, closesAt, timeZone }: DraftContent, now: number, texts: Texts): Mistakes {
+  const t = texts.draft.mistakes
+  const mistakes: Record<string, string> = {}
+  const timeOf = (name: 'opens' | 'closes', text: string): number | undefined => {
+    const { date, time } = partsOf(text)
+    if (date === '') mistakes[`${name}-date`] = t.date[name]
+    if (time === '') mistakes[`${name}-time`] = t.time[name]
+    if (date === '' || time === '') return undefined
+    const read = readTime(text, now, timeZone)
+    if (read.ok) return read.value
+    // The only local times without a moment, or with two, are those of the clock changes.
+    mistakes[`${name}-time`] = t.clockChange
+    return undefined
+  }
+  const [opens, closes] = [timeOf('opens', opensAt), timeOf('closes', closesAt)]
+  if (opens !== undefined && opens <= now) mistakes['opens-date'] = t.past
+  if (opens !== undefined && closes !== undefined && closes <= opens) mistakes['closes-date'] = t.order
+  return mistakes
+}
+
+/** Divides a time of the file into the values of the two fields of the form. */
+export function partsOf(text: string): { readonly date: string; readonly time: string } {
+  return {
+    date: /\d{4}-\d\d-\d\d/.exec(text)?.[0] ?? '',
+    time: /(?<!\d)\d\d:\d\d/.exec(text)?.[0] ?? '',
+  }
+}

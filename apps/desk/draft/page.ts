@@ -1,0 +1,137 @@
+/** Writing a draft. Each button saves it, and a script saves it after each change. */
+
+import { foreign, html } from '../../office/html.ts'
+import { readTime } from '../../office/reading/times.ts'
+import { type ElectionVisit, visitElection } from '../elections/situation.ts'
+import { unknownElection } from '../elections/tasks-page.ts'
+import { type JsonFile, versionOf } from '../folder/json-file.ts'
+import type { Form } from '../forms.ts'
+import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { problemText } from '../problem.ts'
+import { proofreaderOf } from '../trial/record.ts'
+import { previewFrame } from '../trial/voters-page.ts'
+import { type DraftContent, finishedQuestions } from './content.ts'
+import { addedField, draftForm, draftFrom } from './form.ts'
+import { mistakesOf } from './mistakes.ts'
+import { questionsHtml } from './preview.ts'
+import { warningsOf } from './warnings.ts'
+
+export const draftPage: Page = {
+  path: 'draft',
+  show: async (visit) => {
+    const election = await visitElection(visit, visit.query.election ?? '')
+    if (election === undefined) return unknownElection(visit)
+    if (election.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
+    const draft = await election.folder.draft.read()
+    return isSent(election, draft, visit.now) ? fixed(visit, election, draft) : writing(visit, draft, {})
+  },
+  take,
+}
+
+/** Whether the draft may have been sent, so that it must not change. After its opening, the network does not take it any more. */
+export function isSent({ journal, reading, poll }: ElectionVisit, draft: DraftContent, now: number): boolean {
+  const opens = readTime(draft.opensAt, now, draft.timeZone)
+  return (
+    reading.value !== undefined ||
+    poll !== undefined ||
+    (journal.isPublishing && opens.ok && opens.value > now)
+  )
+}
+
+async function fixed(
+  { texts }: Visit,
+  { uuid, name, reading, folder }: ElectionVisit,
+  draft: DraftContent,
+): Promise<Screen> {
+  const t = texts.draft
+  const isPublished = reading.value !== undefined
+  const proofreader = await proofreaderOf(folder)
+  return {
+    title: name,
+    back: [linkTo('election', { election: uuid }), texts.draft.toTasks],
+    body: html`<p class="panel">${isPublished ? t.isPublished : t.isSending}</p>
+${proofreader === '' ? undefined : html`<p>${t.wasProofRead} ${foreign(proofreader)}</p>`}
+${isPublished ? undefined : html`<p><a class="button" href="${linkTo('publish', { election: uuid })}">${t.publishAgain}</a></p>`}
+<h2>${t.title}</h2>${questionsHtml(texts, reading.value?.record.draft.questions ?? finishedQuestions(draft))}`,
+  }
+}
+
+function writing(
+  { texts, now }: Visit,
+  draft: DraftContent,
+  mistakes: Mistakes,
+  version = versionOf(draft),
+): Screen {
+  const t = texts.draft
+  return {
+    title: t.title,
+    back: [linkTo('election', { election: draft.uuid }), t.toTasks],
+    mistakes,
+    body: html`<div class="beside">${draftForm(texts, { draft, version, mistakes, warnings: warningsOf(draft, now) })}
+${previewFrame(texts, draft.uuid)}</div>`,
+  }
+}
+
+async function take(visit: Visit, form: Form): Promise<Answer> {
+  const { texts, now } = visit
+  const election = await visitElection(visit, form.text('election'))
+  if (election === undefined) return unknownElection(visit)
+  const { draft: file } = election.folder
+  const does = form.text('does')
+  const isQuiet = does === 'quietly'
+  const address = linkTo('draft', { election: election.uuid })
+  const before = await file.read()
+  if (isSent(election, before, now)) return isQuiet ? quietAnswer() : { goTo: address }
+  let saved: DraftContent | undefined
+  try {
+    saved = await save(file, form, isQuiet)
+  } catch (error) {
+    // The disk may be full: what was typed stays in the form.
+    if (isQuiet) return quietAnswer()
+    return writing(visit, draftFrom(form, before), { '': problemText(texts, error) }, form.text('version'))
+  }
+  if (isQuiet) return quietAnswer(saved && versionOf(saved))
+  if (saved === undefined) {
+    const current = await file.read()
+    const mistakes = { '': texts.changedElsewhere }
+    return writing(visit, draftFrom(form, current), mistakes, versionOf(current))
+  }
+  if (does === 'check') {
+    const mistakes = mistakesOf(saved, now, texts)
+    if (Object.keys(mistakes).length > 0) return writing(visit, saved, mistakes)
+    return { goTo: linkTo('publish', { election: election.uuid }) }
+  }
+  const added = addedField(does, saved)
+  return { goTo: added === undefined ? address : `${address}#${added}` }
+}
+
+/** Which window has saved a draft last. A form can be sent before its window knows that the script has saved the same content. */
+const lastSaved = new Map<string, { readonly window: string; readonly version: string }>()
+
+/** Saves a form. Returns undefined if another window has saved something else since this one was filled in. */
+async function save(
+  file: JsonFile<DraftContent>,
+  form: Form,
+  isQuiet: boolean,
+): Promise<DraftContent | undefined> {
+  let isLate = false
+  // The comparison and the change are one step, because the script and a button can send the form at the same time.
+  const saved = await file.change((current) => {
+    const version = versionOf(current)
+    const window = form.text('window')
+    const last = lastSaved.get(file.path)
+    const wanted = draftFrom(form, current)
+    const isOwn = form.text('version') === version || (last?.window === window && last.version === version)
+    isLate = !isOwn && versionOf(wanted) !== version
+    if (isLate) return current
+    // A button ends the window, so that a save by the script that arrives late changes nothing.
+    lastSaved.set(file.path, { window: isQuiet ? window : '', version: versionOf(wanted) })
+    return wanted
+  })
+  return isLate ? undefined : saved
+}
+
+/** Tells the script which content its form has now. Nothing: it was not saved, and the next button says why. */
+function quietAnswer(version?: string): Answer {
+  return { content: JSON.stringify({ version }), type: 'application/json' }
+}

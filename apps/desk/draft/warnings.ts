@@ -1,0 +1,50 @@
+/** Finds what is allowed in a draft, but often not meant. */
+import { calendarTime } from '../../../core/base/index.ts'
+import { readTime } from '../../office/reading/times.ts'
+import type { DraftContent } from './content.ts'
+
+const DAY_MS = 86_400_000
+/** Days that the registrars, the printer and the post need before the opening. */
+const PREPARATION_DAYS = 10
+/** Days in which a letter arrives if everybody hurries: one for the signatures, one for the printer, two for the post. */
+const LETTER_DAYS = 4
+
+export type DraftWarning = 'weekend' | 'night' | 'clock-change' | 'short' | 'soon' | 'letters-late'
+
+/** Returns the warnings about the times of a draft. A time that cannot be read has none. */
+export function warningsOf(
+  { opensAt, closesAt, timeZone, exchange }: DraftContent,
+  now: number,
+): readonly DraftWarning[] {
+  const [opens, closes] = [opensAt, closesAt].map((text) => readTime(text, now, timeZone))
+  if (!opens?.ok || !closes?.ok || closes.value <= opens.value) return []
+  const [begin, end] = [clockAt(opens.value, timeZone), clockAt(closes.value, timeZone)]
+  const days = (opens.value - now) / DAY_MS
+  const found: readonly (readonly [DraftWarning, boolean])[] = [
+    ['weekend', [begin, end].some(({ day }) => day === 'Sat' || day === 'Sun')],
+    ['night', begin.hour < 6 || end.hour < 6],
+    ['clock-change', begin.offset !== end.offset],
+    ['short', closes.value - opens.value < DAY_MS],
+    ['letters-late', exchange === undefined && days < LETTER_DAYS],
+    ['soon', exchange === undefined && days >= LETTER_DAYS && days < PREPARATION_DAYS],
+  ]
+  return found.flatMap(([warning, isTrue]) => (isTrue ? [warning] : []))
+}
+
+/** What the clocks of a zone show. */
+function clockAt(
+  ms: number,
+  timeZone: string,
+): { readonly day: string; readonly hour: number; readonly offset: string } {
+  const format = new Intl.DateTimeFormat('en', {
+    timeZone,
+    weekday: 'short',
+    hour: 'numeric',
+    hourCycle: 'h23',
+    timeZoneName: 'longOffset',
+  })
+  const parts = Object.fromEntries(
+    format.formatToParts(calendarTime(ms)).map(({ type, value }) => [type, value]),
+  )
+  return { day: parts.weekday ?? '', hour: Number(parts.hour), offset: parts.timeZoneName ?? '' }
+}

@@ -1,0 +1,76 @@
+/** Begins an election with a usual question, or with those of an earlier draft. */
+import { join } from 'node:path'
+import { createUuid } from '../../../core/election/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { readInput } from '../../office/files.ts'
+import { html } from '../../office/html.ts'
+import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
+import { type DraftContent, questionOf, TEMPLATES } from '../draft/content.ts'
+import { ElectionFolder } from '../folder/election.ts'
+import type { Form } from '../forms.ts'
+import { actions, button, choices, form, hidden } from '../frame/parts.ts'
+import { type Answer, linkTo, type Page, type Visit } from '../page.ts'
+import { storeList } from '../voters/list.ts'
+
+export const newElectionPage: Page = {
+  path: 'new',
+  show: async ({ texts }) => {
+    const t = texts.elections
+    return {
+      title: t.template,
+      back: ['elections', t.title],
+      body: form(
+        'new',
+        html`${newId()}
+${choices({
+  name: 'template',
+  legend: t.new,
+  hint: t.templateHint,
+  value: 'yes-no',
+  options: TEMPLATES.map((value) => ({
+    value,
+    text: t.templates[value].name,
+    hint: t.templates[value].example,
+  })),
+})}
+${actions(button(t.begin))}`,
+      ),
+    }
+  },
+  take,
+}
+
+/** The form has the id of the new election, so that sending it twice makes one election. */
+export function newId(): ReturnType<typeof hidden> {
+  return hidden('election', createUuid(systemRandom))
+}
+
+async function take({ texts, folder }: Visit, sent: Form): Promise<Answer> {
+  const election = new ElectionFolder(folder, sent.text('election'))
+  const from = sent.text('from')
+  const earlier = from === '' ? undefined : await new ElectionFolder(folder, from).draft.read()
+  const template = TEMPLATES.find((one) => one === sent.text('template')) ?? 'yes-no'
+  const content: Partial<DraftContent> =
+    earlier === undefined
+      ? { questions: [questionOf(template, texts.draft)] }
+      : { ...earlier, opensAt: '', closesAt: '' }
+  if (!(await election.hasDraft())) {
+    if (from !== '') await copyVoters(new ElectionFolder(folder, from), election)
+    await election.draft.change((empty) => ({ ...empty, ...content, uuid: election.uuid }))
+  }
+  return { goTo: linkTo('draft', { election: election.uuid }) }
+}
+
+/** Gives a new election the list of voters of an earlier one. */
+async function copyVoters(earlier: ElectionFolder, election: ElectionFolder): Promise<void> {
+  const { voters } = await earlier.journal.read()
+  // The clerk may have deleted the list.
+  if (voters === undefined || !(await exists(join(earlier.path, voters.file)))) return
+  const file = await storeList(
+    election,
+    voters.file,
+    await readInput(join(earlier.path, voters.file), VOTERS_BYTES_MAX),
+  )
+  await election.journal.change((journal) => ({ ...journal, voters: { ...voters, file } }))
+}

@@ -1,0 +1,105 @@
+/** Several groups of voters with the same questions: one entry in the list of elections, and a page that leads to the tasks of each group. */
+import { type ElectionSummary, pollIdIn } from '../../../core/ledger/index.ts'
+import { foreign, type Html, html } from '../../office/html.ts'
+import { linkTo, type Screen, type Visit } from '../page.ts'
+import { tasksOf } from '../tasks/index.ts'
+import type { Texts } from '../texts/en.ts'
+import { dateText } from '../times.ts'
+import { membersOf } from './members.ts'
+import { visitElection } from './situation.ts'
+
+/** The tasks of so many groups are read for the page of a poll. The page of a larger one shows their phases alone. */
+const GROUPS_READ_MAX = 24
+
+/** An election, or all those of a poll. */
+export interface Entry {
+  /** The uuid of the election or the id of the poll. */
+  readonly id: string
+  readonly name: string
+  /** The election whose phase says most: one that goes on, if there is one. */
+  readonly first: ElectionSummary
+  /** Empty for an ordinary election. */
+  readonly groups: readonly Group[]
+}
+
+interface Group {
+  readonly name: string
+  readonly election: ElectionSummary
+}
+
+const ORDER: readonly ElectionSummary['phase'][] = [
+  'open',
+  'draft',
+  'frozen',
+  'sorting',
+  'decrypting',
+  'tallied',
+]
+
+/** Puts the verified `members` of each poll together, in the order of the network's list. */
+export function entriesOf(
+  elections: readonly ElectionSummary[],
+  members: ReadonlySet<string>,
+): readonly Entry[] {
+  const byId = new Map<string, ElectionSummary[]>()
+  for (const election of elections) {
+    // An ordinary election can have the id of a poll as its uuid.
+    const key = members.has(election.uuid) ? `poll ${pollIdIn(election.uuid)}` : election.uuid
+    byId.set(key, [...(byId.get(key) ?? []), election])
+  }
+  return [...byId.values()].map((all): Entry => {
+    const phase = ORDER.find((one) => all.some((election) => election.phase === one))
+    const first = all.find((election) => election.phase === phase) ?? all[0]!
+    if (all.length === 1) return { id: first.uuid, name: first.name, first, groups: [] }
+    const name = first.name.split(': ').slice(0, -1).join(': ')
+    const groups = all
+      .toSorted((a, b) => (a.uuid < b.uuid ? -1 : 1))
+      .map((election) => ({ name: election.name.slice(name.length + 2), election }))
+    return { id: pollIdIn(first.uuid)!, name, first, groups }
+  })
+}
+
+/** Says in which phase an election is, with the next date. */
+export function phaseText(texts: Texts, { phase, opensAt, closesAt }: ElectionSummary): string {
+  const t = texts.elections
+  if (phase === 'abandoned') return t.abandoned
+  if (phase === 'draft' || phase === 'frozen') return t.from(dateText(texts, opensAt))
+  return phase === 'open' ? t.until(dateText(texts, closesAt)) : t.ended(dateText(texts, closesAt))
+}
+
+/** Returns the page of a poll; undefined if the network has none with this id. */
+export async function pollScreen(visit: Visit, id: string): Promise<Screen | undefined> {
+  const { texts, town } = visit
+  const t = texts.elections
+  const elections = (await town!.elections()).value ?? []
+  const members = new Set(await membersOf(town!, id))
+  const entry = entriesOf(elections, members).find((one) => one.id === id && one.groups.length > 0)
+  if (entry === undefined) return undefined
+  const { name, groups } = entry
+  const isRead = groups.length <= GROUPS_READ_MAX
+  const rows = await Promise.all(
+    groups.map(async (group) =>
+      groupRow(group, (isRead && (await nextTask(visit, group))) || phaseText(texts, group.election)),
+    ),
+  )
+  return {
+    title: name,
+    back: ['elections', t.title],
+    body: html`<p>${t.pollStory(groups.length)}</p><ul class="rows tasks">${rows}</ul>
+${groups.some(({ election }) => election.phase === 'tallied') ? html`<p><a class="button" href="${linkTo('poll-result', { poll: id })}">${texts.afterwards.result.ofAll}</a></p>` : undefined}`,
+  }
+}
+
+function groupRow({ name, election }: Group, about: string): Html {
+  return html`<li><a href="${linkTo('election', { election: election.uuid })}"><span>${foreign(name)}</span> <span class="quiet">${about}</span></a></li>
+`
+}
+
+async function nextTask(visit: Visit, { election: { uuid, phase } }: Group): Promise<string | undefined> {
+  const election = phase === 'abandoned' ? undefined : await visitElection(visit, uuid)
+  const next =
+    election &&
+    tasksOf(election.situation).find(({ state, isOptional }) => state === 'todo' && isOptional !== true)
+  const t = visit.texts.elections
+  return next && `${t.next}: ${t.tasks[next.id]}`
+}

@@ -1,0 +1,165 @@
+/** Gathers what the pages of one election need: its files, its certified record and the clerk's offices. */
+import { stat } from 'node:fs/promises'
+import type { CertifiedElection } from '../../../client/index.ts'
+import { type Refusal, toHex } from '../../../core/base/index.ts'
+import { isUuid } from '../../../core/election/index.ts'
+import { readText } from '../../office/files.ts'
+import { type Html, html } from '../../office/html.ts'
+import { LETTERS_IN_FILE_MAX, ROLL_BYTES_MAX } from '../../office/limits.ts'
+import { foundersOf, nameOf } from '../../office/names.ts'
+import { formHash } from '../../office/voters/roll-forms.ts'
+import { isPutAway } from '../afterwards/journal.ts'
+import { accessOf } from '../draft/content.ts'
+import { publishedPoll, sentGroups } from '../draft/groups.ts'
+import { mistakesOf } from '../draft/mistakes.ts'
+import { countedIn, exchangesWithVoters } from '../enrolment/counted.ts'
+import { ElectionFolder, type Journal } from '../folder/election.ts'
+import { heldOffices } from '../keys/offices.ts'
+import { mailsSent } from '../mail/store.ts'
+import type { Reading } from '../network/network-cache.ts'
+import type { Visit } from '../page.ts'
+import { attendanceUntil } from '../polling/attendance-file.ts'
+import { paperFileOf, waitingIn } from '../polling/paper-file.ts'
+import type { DeskFiles, Situation } from '../tasks/index.ts'
+import { isTried } from '../trial/record.ts'
+import { settleCodes } from '../voters/code-sets.ts'
+import { settleComparedList } from '../voters/compared-list.ts'
+import { custodySection } from './custody.ts'
+import { termsSection } from './terms.ts'
+
+/** An election as its pages see it. */
+export interface ElectionVisit {
+  readonly uuid: string
+  readonly folder: ElectionFolder
+  readonly journal: Journal
+  readonly reading: Reading<CertifiedElection>
+  readonly situation: Situation
+  /** The id of the poll that was published from this draft for several groups; undefined otherwise. */
+  readonly poll?: string | undefined
+  /** The name for people; empty if it has none yet. */
+  readonly name: string
+  /** The terms on the chain and who can decrypt, for pages on which a registrar signs. Only if published. */
+  readonly custody?: Html | undefined
+}
+
+/** Reads an election. Returns undefined if neither the desk nor the network has it. */
+export async function visitElection(visit: Visit, uuid: string): Promise<ElectionVisit | undefined> {
+  if (!isUuid(uuid)) return undefined
+  const { town, now } = visit
+  const folder = new ElectionFolder(visit.folder, uuid)
+  const [read, offices, held, hasDraft] = await Promise.all([
+    town!.election(uuid),
+    town!.offices(),
+    heldOffices(visit.folder),
+    folder.hasDraft(),
+  ])
+  if (read.value === undefined && !hasDraft) return undefined
+  const accepted = read.value?.record.roll
+  if (accepted !== undefined) {
+    await settleCodes(folder, toHex(accepted.hash))
+    await settleComparedList(folder, toHex(accepted.hash))
+  }
+  const journal = await folder.journal.read()
+  const reading = unlessTaken(read, journal)
+  const draft = await folder.draft.read()
+  const roll = await folder.roll()
+  const exchanges = reading.value && (await town!.exchanges(reading.value)).value
+  const paper = await paperFileOf(folder).read()
+  const counted = await countedIn(folder)
+  const keyOf = (office: string): Uint8Array | undefined =>
+    held.find((one) => one.office === office)?.publicKey
+  const files: DeskFiles = {
+    hasDraft,
+    isDraftComplete: hasDraft && Object.keys(mistakesOf(draft, now, visit.texts)).length === 0,
+    isForGroups: draft.electorates !== undefined,
+    logsIn: accessOf(draft) !== 'letters' || counted !== undefined,
+    exchangesWithVoters: counted && exchangesWithVoters(counted),
+    isTried: await isTried(folder, draft),
+    voters: journal.voters?.voters,
+    roll: roll && (await rollHash(roll, accepted && toHex(accepted.hash))),
+    mails: await mailsSent(folder),
+    isPrinted:
+      journal.voters !== undefined &&
+      journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX),
+    isPutAway: await isPutAway(folder),
+    paper: {
+      waiting: waitingIn(paper).length,
+      sent: paper.sent.length,
+      isChecked: paper.twice !== undefined,
+    },
+    attendance: await attendanceUntil(folder),
+  }
+  const situation: Situation = {
+    ...{ now, election: reading.value, files },
+    exchanges: exchanges?.map(({ read }) => read) ?? [],
+    ...{ administrator: keyOf('administrator'), registrar: keyOf('registrar') },
+    nameOf: (key) => offices.value?.nameOf('registrar', key) ?? toHex(key).slice(0, 16),
+  }
+  const administratorOf = ({ record }: CertifiedElection): string =>
+    nameOf(offices.value ?? foundersOf(town!.trust), 'administrator', record.administrator)
+  const poll = draft.electorates && (await publishedPoll(folder, town!))
+  return {
+    uuid,
+    folder,
+    journal,
+    reading,
+    situation,
+    poll,
+    custody:
+      reading.value &&
+      html`${termsSection(visit.texts, reading.value.record.draft, administratorOf(reading.value), draft.timeZone)}
+${await custodySection(visit, reading.value)}`,
+    name: reading.value?.record.draft.name ?? draft.name,
+  }
+}
+
+/** Hides an election that another administrator has drafted under the uuid of this desk's draft. */
+function unlessTaken(read: Reading<CertifiedElection>, journal: Journal): Reading<CertifiedElection> {
+  const { value, ...withoutElection } = read
+  return isTaken(value, journal) ? withoutElection : read
+}
+
+function isTaken(election: CertifiedElection | undefined, { publisher }: Journal): boolean {
+  return (
+    election !== undefined && publisher !== undefined && toHex(election.record.administrator) !== publisher
+  )
+}
+
+/** Says which administrator has taken the uuid of this desk's draft, or of one of its groups. Undefined if none has. */
+export async function takenId(
+  { town }: Visit,
+  { uuid, folder, journal, reading }: ElectionVisit,
+): Promise<Refusal<'id-taken'> | undefined> {
+  if (reading.value !== undefined || journal.publisher === undefined) return undefined
+  const listed = new Set((await town!.elections()).value?.map((one) => one.uuid))
+  for (const sent of [uuid, ...(await sentGroups(folder))].filter((one) => listed.has(one))) {
+    const { value, problem } = await town!.election(sent)
+    if (value !== undefined && isTaken(value, journal)) {
+      const key = toHex(value.record.administrator)
+      return { code: 'id-taken', detail: `the administrator with the key ${key} took the id ${sent} first` }
+    }
+    if (problem !== undefined) break
+  }
+  return undefined
+}
+
+/** Says why there is no certified record to show. */
+export function whyNoRecord({ texts }: Visit, { reading }: ElectionVisit): string {
+  return reading.problem === undefined ? texts.elections.obstacles['not-published'] : texts.errors['no-peer']!
+}
+
+const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
+
+/**
+ * Returns the hash of a roll file, or `accepted` if that is the hash of its other form. It reads the file
+ * again only if a newer roll has replaced it.
+ */
+export async function rollHash(path: string, accepted?: string): Promise<string> {
+  const { ino, mtimeMs } = await stat(path)
+  const version = `${ino} ${mtimeMs}`
+  const known = hashes.get(`${accepted} ${path}`)
+  if (known?.version === version) return known.hash
+  const hash = formHash(await readText(path, ROLL_BYTES_MAX), accepted)
+  hashes.set(`${accepted} ${path}`, { version, hash })
+  return hash
+}

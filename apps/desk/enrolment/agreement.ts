@@ -1,0 +1,116 @@
+/** Compares the lists of this desk with those on the network, and helps two clerks to get the same files. */
+import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { readInput } from '../../office/files.ts'
+import { foreign, type Html, html } from '../../office/html.ts'
+import { ENROLMENTS_BYTES_MAX } from '../../office/limits.ts'
+import { type ElectionVisit, visitElection } from '../elections/situation.ts'
+import { unknownElection } from '../elections/tasks-page.ts'
+import { versionOf } from '../folder/json-file.ts'
+import { actions, button, choices, form, hidden } from '../frame/parts.ts'
+import { namesText } from '../names.ts'
+import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
+import { acceptedRolls, enrolledIn } from '../tasks/enrolment.ts'
+import { type Counted, countedIn, evidencePath, matchingRolls, rollHashes } from './counted.ts'
+
+/** A stored file of an enrolment desk, for another clerk. */
+export const evidencePage: Page = {
+  path: 'evidence',
+  show: async (visit) => {
+    const election = await visitElection(visit, visit.query.election ?? '')
+    const counted = election && (await countedIn(election.folder))
+    const file = counted?.files?.find(({ fingerprint }) => fingerprint === visit.query.file)
+    if (election === undefined || file === undefined) return unknownElection(visit)
+    const content = await readInput(evidencePath(election.folder, file.name), ENROLMENTS_BYTES_MAX)
+    return { content, type: 'application/octet-stream', saveAs: `${file.fingerprint.slice(0, 8)}.evidence` }
+  },
+}
+
+/** How the lists of this desk stand on the network. */
+export interface Agreement {
+  /** Whether a list can still be signed that lacks this registrar's signature. */
+  readonly isToSign: boolean
+  /** Whether this registrar has signed this desk's lists. */
+  readonly isSigned: boolean
+  /** The names of other registrars who have signed a different list, while none is accepted. */
+  readonly differing: readonly string[]
+}
+
+export async function agreementOf(
+  { folder, journal, situation }: ElectionVisit,
+  counted: Counted,
+): Promise<Agreement> {
+  const hashes = await rollHashes(folder, counted)
+  const isMe = (key: Uint8Array): boolean =>
+    situation.registrar !== undefined && equalBytes(key, situation.registrar)
+  const signersIn = ({ draft, roll, rolls }: ElectionRecord, isSame: boolean): readonly Uint8Array[] =>
+    (roll === undefined ? rolls : [roll])
+      .filter(({ hash }) => (toHex(hash) === hashes.get(draft.uuid)) === isSame)
+      .flatMap(({ signers }) => signers)
+  const records = enrolledIn(situation)
+  const open = records.filter(({ roll, phase }) => roll === undefined && phase !== 'abandoned')
+  const lacking = records.filter((record) => !signersIn(record, true).some(isMe))
+  const others = open.flatMap((record) => signersIn(record, false)).filter((key) => !isMe(key))
+  // Signing counts the files again, which can give other rolls.
+  const isListNew =
+    open.length > 0 && counted.list !== undefined && counted.list !== versionOf(journal.voters)
+  return {
+    isToSign: isListNew || open.some((record) => lacking.includes(record)),
+    isSigned: !isListNew && lacking.length === 0,
+    differing: [...new Set(others.map(situation.nameOf))],
+  }
+}
+
+/** Says that an accepted list does not follow from the files here; undefined if all do, or voters do not log in. */
+export async function otherListHtml({ texts }: Visit, election: ElectionVisit): Promise<Html | undefined> {
+  const counted = await countedIn(election.folder)
+  const accepted = acceptedRolls(election.situation)
+  if (counted === undefined) return undefined
+  if ((await matchingRolls(election.folder, counted, accepted)).length === accepted.size) return undefined
+  const t = texts.enrolment
+  return html`<div class="panel"><p>${t.otherAccepted}</p>
+<p><a href="${linkTo('enrolment', { election: election.uuid })}#bring">${t.bringTitle}</a></p></div>`
+}
+
+/** Lists the stored files with their fingerprints, and says which desks and registrars differ. */
+export function filesHtml(
+  { texts }: Visit,
+  { uuid, situation }: ElectionVisit,
+  { files = [], leftOut = [] }: Counted,
+  { differing }: Agreement,
+): Html {
+  const t = texts.enrolment
+  const nameOf = (key: string): string => situation.nameOf(fromHex(key)!)
+  const rows = files.map(
+    ({ registrar, fingerprint, isUsed }) => html`<li>${foreign(nameOf(registrar))}
+<code dir="ltr">${fingerprint.replace(/.{4}(?!$)/g, '$& ')}</code>
+${isUsed ? undefined : html`<strong>${t.unused}</strong>`}
+<a href="${linkTo('evidence', { election: uuid, file: fingerprint })}">${t.saveFile}</a></li>`,
+  )
+  const panel = (text: (names: string) => string, names: readonly string[]): Html | undefined =>
+    names.length === 0 ? undefined : html`<p class="panel">${text(namesText(texts, names))}</p>`
+  const list = html`<h2>${t.filesTitle}</h2><p>${t.filesStory}</p><ul>${rows}</ul>`
+  return html`${panel(t.leftOut, leftOut.map(nameOf))}${panel(t.otherSigned, differing)}
+${rows.length === 0 ? undefined : list}`
+}
+
+/** Offers to remove the files of one registrar. */
+export function removalHtml(
+  { enrolment: t }: Visit['texts'],
+  { uuid, reading, situation }: ElectionVisit,
+  { files }: Counted,
+  mistakes: Mistakes,
+): Html {
+  // An earlier release did not list the files.
+  const options = reading
+    .value!.record.draft.registrars.map((key) => ({
+      value: toHex(key),
+      text: foreign(situation.nameOf(key)),
+    }))
+    .filter(({ value }) => files?.some(({ registrar }) => registrar === value) ?? true)
+  const question = { name: 'registrar', legend: t.removeWhose, hint: t.removeHint, value: '', options }
+  const fields = html`${hidden('election', uuid)}${choices(question, mistakes)}
+${actions(button(t.remove, 'remove', 'secondary'))}`
+  return html`<details${mistakes.registrar === undefined ? undefined : html` open`}>
+<summary>${t.remove}</summary>${form('enrolment', fields)}</details>`
+}

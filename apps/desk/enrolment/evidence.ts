@@ -1,0 +1,303 @@
+/**
+ * What enrolment desks have, on the clerk's desk: the evidence of each desk, as `psephos enrolment export` wrote it, and the lists that follow from it. They are in
+ * the folder `enrolment` of the election, and are made anew when a file is brought.
+ */
+import { randomUUID } from 'node:crypto'
+import { readdir, rename, rm, stat } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import { calendarTime, reasonOf } from '../../../core/base/index.ts'
+import { agreeingFiles } from '../../enrolment/agreement.ts'
+import { exportTime, isOlder } from '../../enrolment/completeness.ts'
+import { type EvidenceHead, fingerprintOf, readHead } from '../../enrolment/evidence.ts'
+import { type MergeFault, verifyEvidence } from '../../enrolment/merge.ts'
+import { quoted } from '../../enrolment/names.ts'
+import { makeRolls } from '../../enrolment/roll.ts'
+import { chooseFiles, isFinal } from '../../enrolment/versions.ts'
+import { OfficeError } from '../../office/error.ts'
+import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
+import type { Desk } from '../../office/prompter.ts'
+import type { ElectionFolder, StoredList } from '../folder/election.ts'
+import { versionOf } from '../folder/json-file.ts'
+import { codeOf } from '../problem.ts'
+import { COUNTED, type Counted, countedIn, evidencePath, fileOf, folderOf, matchingRolls } from './counted.ts'
+import { keepRegisters } from './registers.ts'
+import { standingOf } from './standing.ts'
+
+/** Maximum number of people that a stored fault names. */
+const NAMES_MAX = 1_000
+
+/** The values that the desks' evidence must match. */
+export interface Expected {
+  readonly voters: StoredList
+  /** Public keys of the election's registrars, in hexadecimal. */
+  readonly registrars: readonly string[]
+  readonly registrarName: (key: string) => string
+  /** The hashes of the accepted rolls in hexadecimal, by the ids (UUID) of their elections. */
+  readonly accepted: ReadonlyMap<string, string>
+  /** The ids (UUID) of the elections whose accepted roll has this registrar's signature. */
+  readonly signed: readonly string[]
+  /** The ids (UUID) of the elections or held exchanges that can still accept a roll, with or without voters. */
+  readonly open: readonly string[]
+  /** Whether a registrar has published a roll. It can follow from any file, so then none is dropped. */
+  readonly isPublished: boolean
+}
+
+interface Stored {
+  /** The registrar's public key in hexadecimal. */
+  readonly registrar: string
+  readonly broughtAt: number
+  readonly path: string
+  readonly head: EvidenceHead
+  readonly fingerprint: string
+}
+
+interface Choice {
+  readonly counting: readonly Stored[]
+  readonly others: readonly Stored[]
+  /** The keys of the registrars whose final files differ. */
+  readonly leftOut: readonly string[]
+}
+
+/**
+ * Stores the evidence of a desk, and counts again. It replaces older files of the same registrar, except final ones.
+ * A file that differs from the others is kept, too, because the next file can show that it is the honest one.
+ */
+export async function bringEvidence(
+  folder: ElectionFolder,
+  bytes: Uint8Array,
+  expected: Expected,
+  desk: Desk,
+): Promise<void> {
+  const directory = folderOf(folder)
+  await makePrivateDirectory(directory)
+  const path = join(directory, `.${randomUUID()}`)
+  await replaceFile(path, bytes, 0o600)
+  try {
+    const head = await readHead(path)
+    const { registrar } = head.key
+    if (head.terms.election !== folder.uuid)
+      throw new OfficeError(
+        'evidence-invalid',
+        `this is the evidence for election ${quoted(head.terms.election)}`,
+      )
+    if (!expected.registrars.includes(registrar))
+      throw new OfficeError('evidence-invalid', `the key ${registrar} is no registrar of this election`)
+    await verifyEvidence(path)
+    const stored = await storedFiles(folder, expected)
+    const own = stored.filter((one) => one.registrar === registrar)
+    const newer = own.find((one) => isOlder(head, one.head))
+    const isKept = (one: EvidenceHead): boolean => expected.isPublished || isFinal(one)
+    // Each registrar has files of the others, and can pass an old one on.
+    if (newer !== undefined && !isKept(head))
+      throw new OfficeError('evidence-older', `a newer file of ${expected.registrarName(registrar)} is here`)
+    const fingerprint = await fingerprintOf(path)
+    const isReplaced = (one: Stored): boolean => isOlder(one.head, head) || one.head.exportedAt === undefined
+    const dropped = own.filter(
+      (one) => one.fingerprint === fingerprint || (!isKept(one.head) && isReplaced(one)),
+    )
+    const brought = { path, head, registrar, fingerprint, broughtAt: newer?.broughtAt ?? Date.now() }
+    const files = [...stored.filter((one) => !dropped.includes(one)), brought]
+    await keepRegisters(folder, await fileOf(folder).read(), expected)
+    const counted = await countAll(folder, files, expected, desk)
+    const name = `${fingerprint}.evidence`
+    const named = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
+    // The count can be too large to keep. Then the file must not stay, because no page would list it.
+    const kept = await keepCount(folder, { ...counted, files: named }).catch((error: unknown) => {
+      throw withFiles(error, files, expected)
+    })
+    await rename(path, join(directory, name))
+    for (const one of dropped) if (basename(one.path) !== name) await rm(one.path)
+    await keepRegisters(folder, kept, expected)
+  } finally {
+    await rm(path, { force: true })
+  }
+}
+
+/** Counts the stored files again. */
+export async function countAgain(folder: ElectionFolder, expected: Expected, desk: Desk): Promise<Counted> {
+  const counted = await countAll(folder, await storedFiles(folder, expected), expected, desk)
+  await keepRegisters(folder, await keepCount(folder, counted), expected)
+  return counted
+}
+
+/**
+ * Deletes all files of one registrar, and counts as if they had never been brought. Otherwise a final file could stop
+ * the count for good. It does not read their entries.
+ */
+export async function removeEvidence(
+  folder: ElectionFolder,
+  registrar: string,
+  expected: Expected,
+  desk: Desk,
+): Promise<void> {
+  const before = await countedIn(folder)
+  if (before === undefined) return
+  const removed: string[] = []
+  for (const path of await storedPaths(folder)) {
+    const known = before.files?.find(({ name }) => name === basename(path))
+    if ((known ?? (await readHead(path)).key).registrar === registrar) removed.push(path)
+  }
+  if (removed.length === 0) return
+  await keepRegisters(folder, before, expected)
+  const left = await storedFiles(folder, expected, removed)
+  const counted = await keepCount(folder, await countAll(folder, left, expected, desk))
+  for (const path of removed) await rm(path)
+  // A count tells the desk that voters log in, which one registrar's file must not decide for good.
+  if (left.length === 0) await rm(fileOf(folder).path)
+  else await keepRegisters(folder, counted, expected)
+}
+
+/** Notes the clerk's word that no more files will come. */
+export async function confirmCount(folder: ElectionFolder): Promise<void> {
+  await fileOf(folder).change((counted) => ({ ...counted, standing: 'agreed' }))
+}
+
+async function storedPaths(folder: ElectionFolder): Promise<readonly string[]> {
+  const names = await readdir(folderOf(folder))
+  return names.filter((name) => name.endsWith('.evidence')).map((name) => evidencePath(folder, name))
+}
+
+async function storedFiles(
+  folder: ElectionFolder,
+  { registrars }: Expected,
+  without: readonly string[] = [],
+): Promise<readonly Stored[]> {
+  const counted = await fileOf(folder).read()
+  const paths = (await storedPaths(folder)).filter((path) => !without.includes(path))
+  const files = await Promise.all(
+    paths.map(async (path) => {
+      const head = await readHead(path)
+      const { registrar } = head.key
+      const { mtimeMs } = await stat(path)
+      const broughtAt = counted.brought?.[registrar] ?? Math.min(counted.at, mtimeMs)
+      return { path, head, registrar, broughtAt, mtimeMs, fingerprint: await fingerprintOf(path) }
+    }),
+  )
+  // An earlier release also stored files of keys that are no registrars.
+  return files.filter(({ registrar }) => registrars.includes(registrar)).sort((a, b) => a.mtimeMs - b.mtimeMs)
+}
+
+/** Counts the newest file of each desk. The other files only help to name the keys of accepted rolls. */
+async function countAll(
+  folder: ElectionFolder,
+  stored: readonly Stored[],
+  expected: Expected,
+  desk: Desk,
+): Promise<Counted & Required<Pick<Counted, 'files'>>> {
+  const { accepted, open, registrars } = expected
+  const fail = (error: unknown): never => {
+    throw withFiles(error, stored, expected)
+  }
+  const chosen = await chooseFiles(stored).catch(fail)
+  const sorted = stored.toSorted((a, b) =>
+    a.registrar + a.fingerprint < b.registrar + b.fingerprint ? -1 : 1,
+  )
+  const leftOut = chosen.leftOut.map(({ registrar }) => registrar)
+  const others = sorted.filter((one) => !chosen.counting.includes(one))
+  const choice = { counting: chosen.counting, others, leftOut }
+  const counted = await count(folder, choice, expected, desk).catch(fail)
+  const files = sorted.map((one) => {
+    const { path, registrar, fingerprint } = one
+    return { name: basename(path), registrar, fingerprint, isUsed: chosen.counting.includes(one) }
+  })
+  const brought = Object.fromEntries(
+    registrars.flatMap((key) =>
+      stored.filter((one) => one.registrar === key).map((one) => [key, one.broughtAt]),
+    ),
+  )
+  // No clerk can confirm the files when nothing is left to sign.
+  const isSettled = open.length === 0 && (await matchingRolls(folder, counted, accepted)).length > 0
+  const standing = isSettled ? 'agreed' : counted.standing!
+  const list = versionOf(expected.voters)
+  return { ...counted, standing, accepted: stateText(expected), list, files, brought, leftOut }
+}
+
+/** Names the files of a failed count. It blames none, because a file can fail only together with honest ones. */
+function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: Expected): unknown {
+  const code = codeOf(error)
+  if (code === 'interrupted' || code === 'file-unwritable') return error
+  const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} of ${registrarName(registrar)}`)
+  // A new file was verified before the count, so it is not the damaged one.
+  const isExplained =
+    error instanceof OfficeError && !['evidence-invalid', 'file-too-large'].includes(error.code)
+  const message = `${reasonOf(error)}. The files of this count: ${names.join(', ')}`
+  return new OfficeError(isExplained ? error.code : 'count-failed', message, error)
+}
+
+/**
+ * Whether the files were counted with another list of voters, before the last roll was accepted or needed, or by an
+ * earlier release.
+ */
+export function isStale(counted: Counted, expected: Expected): boolean {
+  const { standing, list, accepted } = counted
+  return standing === undefined || list !== versionOf(expected.voters) || accepted !== stateText(expected)
+}
+
+function stateText({ accepted, open }: Expected): string {
+  return accepted.size === 0 ? '' : [...accepted.values(), ...open].sort().join(' ')
+}
+
+async function count(
+  folder: ElectionFolder,
+  { counting, others, leftOut }: Choice,
+  { voters, registrars, registrarName, accepted }: Expected,
+  desk: Desk,
+): Promise<Counted> {
+  const all = counting.map((one) => ({ ...one, at: exportTime(one.head, one.broughtAt) }))
+  const undated = all.filter(({ head }) => head.exportedAt === undefined).map(({ registrar }) => registrar)
+  const empty = COUNTED.parse({ version: 1, undated, eligible: voters.voters })
+  const agreeing = agreeingFiles(all)
+  const terms = agreeing[0]?.head.terms
+  if (terms === undefined) {
+    const given = [...leftOut, ...all.map(({ registrar }) => registrar)]
+    const awaited = registrars.filter((key) => !given.includes(key))
+    return { ...empty, standing: all.length === 0 ? 'few' : 'differing', awaited }
+  }
+  const lists = `lists-${randomUUID()}`
+  const out = join(folderOf(folder), lists)
+  const options = {
+    ...voters.options,
+    voters: join(folder.path, voters.file),
+    out,
+    registrars,
+    registrarName,
+    accepted,
+    otherFiles: accepted.size === 0 ? [] : others.map(({ path }) => path),
+  }
+  const paths = all.map(({ path }) => path)
+  const made = await makeRolls(paths, options, desk).catch((error: unknown) => {
+    if (error instanceof OfficeError && error.code === 'nobody-enrolled') return undefined
+    throw error
+  })
+  return {
+    ...empty,
+    ...standingOf({ all, agreeing, terms, leftOut }, registrars),
+    lists,
+    isExchange: terms.exchanges.length > 0,
+    closesAt: calendarTime(Math.max(0, terms.closesAt)),
+    desks: registrars.filter((key) => agreeing.some(({ registrar }) => registrar === key)).map(registrarName),
+    ...(made && {
+      enrolled: made.enrolled,
+      eligible: made.eligible,
+      rolls: made.rolls.map(({ election, voters }) => ({ election, voters })),
+      hasMissing: made.missing !== undefined,
+      faults: made.faults.map(faultText),
+    }),
+  }
+}
+
+function faultText({ desk = '', detail, people }: MergeFault): string {
+  const names = people.slice(0, NAMES_MAX)
+  if (people.length > NAMES_MAX)
+    names.push(`and ${people.length - NAMES_MAX} more (psephos enrolment roll names all)`)
+  return [desk, detail, names.join(', ')].filter((part) => part !== '').join(': ')
+}
+
+async function keepCount(folder: ElectionFolder, counted: Counted): Promise<Counted> {
+  const directory = folderOf(folder)
+  await fileOf(folder).change(() => counted)
+  for (const name of await readdir(directory))
+    if (name.startsWith('lists-') && name !== counted.lists)
+      await rm(join(directory, name), { recursive: true })
+  return counted
+}

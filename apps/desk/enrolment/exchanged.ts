@@ -1,0 +1,119 @@
+/** The list of voters that follows from the exchange: the desk computes it, and the clerk signs it. */
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { exchangeIn } from '../../../core/election/any/index.ts'
+import { isShortExchange } from '../../office/exchange/compare.ts'
+import { writeExchangedRoll } from '../../office/exchange/roll.ts'
+import { type Html, html } from '../../office/html.ts'
+import { shown } from '../elections/shown.ts'
+import { type ElectionVisit, visitElection } from '../elections/situation.ts'
+import { unknownElection } from '../elections/tasks-page.ts'
+import type { Form } from '../forms.ts'
+import { actions, button, form, hidden, passphraseField } from '../frame/parts.ts'
+import { workReport } from '../frame/working.ts'
+import { isPassphrase } from '../keys/offices.ts'
+import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { heldExchanges, livingExchanges } from '../tasks/enrolment.ts'
+import { tasksOf } from '../tasks/index.ts'
+import { dateText } from '../times.ts'
+import { countedIn } from './counted.ts'
+import { gapsHtml } from './gaps.ts'
+import { signOnce } from './signing.ts'
+
+export const exchangedPage: Page = {
+  path: 'exchanged',
+  show: shown('exchanged', screenOf),
+  take,
+}
+
+async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
+  const { texts } = visit
+  const { uuid, situation } = election
+  const t = texts.enrolment
+  const task = tasksOf(situation).find(({ id }) => id === 'exchanged')
+  const back = [linkTo('election', { election: uuid }), texts.draft.toTasks] as const
+  const common = { title: t.exchangedTitle, back, mistakes }
+  const report = workReport(visit, linkTo('exchanged', { election: uuid }))
+  if (task?.state !== 'todo') {
+    const text = task?.obstacle === undefined ? t.signed : texts.elections.obstacles[task.obstacle]
+    return {
+      ...common,
+      body: html`${report}<p class="panel">${text}</p><p><a class="button" href="${back[0]}">${texts.continue}</a></p>`,
+    }
+  }
+  const sign = hasEmptyExchange(election) ? button(t.signWithout, 'without') : button(t.sign)
+  return {
+    ...common,
+    body: html`${report}<p>${t.exchangedStory}</p>
+${await gapsHtml(texts, election)}${election.custody}
+<h2>${t.signTitle}</h2>${sizesOf(visit, election)}${await lostHtml(visit, election)}
+${form(
+  'exchanged',
+  html`${hidden('election', uuid)}${passphraseField(texts, 'registrar', mistakes)}${actions(sign)}`,
+)}`,
+  }
+}
+
+/** The tickets and ballots of each exchange, with warnings of missing ballots and of little time. */
+function sizesOf({ texts }: Visit, { situation }: ElectionVisit): Html {
+  const t = texts.enrolment
+  const records = livingExchanges(situation).map(({ record }) => record)
+  const lines = records.map((record) => {
+    const { draft, roll, voted } = record
+    const weight = Number(exchangeIn(draft.questions)!.weight)
+    const times = t.shortExchange(dateText(texts, draft.opensAt), dateText(texts, draft.closesAt))
+    const warning = isShortExchange(record) ? html`<p class="panel">${times}</p>` : undefined
+    return html`<li>${t.exchangeSizes(weight, roll?.voters ?? 0, voted)}${warning}</li>`
+  })
+  const lacksBallots = records.some(({ roll, voted }) => voted < (roll?.voters ?? 0))
+  return html`<ul>${lines}</ul>${lacksBallots ? html`<p class="panel">${t.notAllExchanged}</p>` : undefined}`
+}
+
+/** Names the groups whose exchanges were abandoned, with the number of people who had enrolled, if known. */
+async function lostHtml({ texts }: Visit, { folder, situation }: ElectionVisit): Promise<readonly Html[]> {
+  const rolls = (await countedIn(folder))?.rolls ?? []
+  const records = (situation.exchanges ?? []).map(({ record }) => record)
+  const lost = heldExchanges(situation).filter(({ record }) => record.phase === 'abandoned')
+  return lost.map(({ record }) => {
+    const { weight, group } = exchangeIn(record.draft.questions)!
+    const sizes = records.flatMap(({ draft, roll }) => {
+      const stated = exchangeIn(draft.questions)
+      if (stated?.weight !== weight || stated.group !== group) return []
+      return roll?.voters ?? rolls.find((one) => one.election === draft.uuid)?.voters ?? []
+    })
+    const enrolled = sizes.length === 0 ? '' : ` ${texts.enrolment.hadEnrolled(Math.max(...sizes))}`
+    return html`<p class="panel">${texts.enrolment.exchangeLost(Number(weight))}${enrolled}</p>`
+  })
+}
+
+function hasEmptyExchange({ situation }: ElectionVisit): boolean {
+  return heldExchanges(situation).some(({ record }) => record.voted === 0 || record.phase === 'abandoned')
+}
+
+async function take(visit: Visit, sent: Form): Promise<Answer> {
+  const { texts, folder: desk, town, work } = visit
+  const election = await visitElection(visit, sent.text('election'))
+  if (election === undefined) return unknownElection(visit)
+  const { uuid, folder, journal, situation } = election
+  const place = linkTo('exchanged', { election: uuid })
+  if (tasksOf(situation).find(({ id }) => id === 'exchanged')?.state !== 'todo') return { goTo: place }
+  if (hasEmptyExchange(election) && sent.text('does') !== 'without') return { goTo: place }
+  const passphrase = sent.exact('passphrase')
+  if (!(await isPassphrase(desk, 'registrar', passphrase)))
+    return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
+  await work.begin(
+    place,
+    async (person) => {
+      const out = join(folder.path, 'exchanged')
+      await rm(out, { recursive: true, force: true })
+      const { voters } = journal
+      const list = voters && { ...voters.options, voters: join(folder.path, voters.file) }
+      // The task waits for all living exchanges with voters, and the clerk has agreed to go on without the others.
+      const options = { ...town!.options, ...list, out, withoutAbandoned: true }
+      const { file } = await writeExchangedRoll(uuid, options, person)
+      await signOnce(visit, uuid, file, person)
+    },
+    passphrase,
+  )
+  return { goTo: place }
+}

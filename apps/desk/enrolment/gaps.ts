@@ -1,0 +1,36 @@
+/** What a registrar must know of the administrator's exchanges before signing a list. */
+import { exchangeIn } from '../../../core/election/any/index.ts'
+import { groupsWithoutExchange, weightsWithoutExchange } from '../../office/exchange/weights.ts'
+import { type Html, html } from '../../office/html.ts'
+import { EXCHANGE_VOTERS_MIN } from '../../office/limits.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import type { Texts } from '../texts/en.ts'
+import { viewList } from '../voters/list.ts'
+import type { MadeRoll } from './counted.ts'
+
+/** Warns if voters have no exchange, or if a group is too small to hide a voter. */
+export async function gapsHtml(
+  { enrolment: t }: Texts,
+  { situation, folder, journal }: ElectionVisit,
+  rolls: readonly MadeRoll[] = [],
+): Promise<readonly Html[]> {
+  const exchanges = (situation.exchanges ?? []).flatMap(({ record: { draft, roll } }) => {
+    const stated = exchangeIn(draft.questions)
+    const voters = roll?.voters ?? rolls.find((one) => one.election === draft.uuid)?.voters
+    return stated === undefined ? [] : [{ ...stated, voters }]
+  })
+  if (exchanges.length === 0) return []
+  const list = journal.voters && (await viewList(folder, journal.voters)).list
+  const weights = [
+    ...weightsWithoutExchange(exchanges, list?.ok ? list.value.voters : []),
+    ...groupsWithoutExchange(exchanges).map(({ weight }) => weight),
+  ]
+  const small = exchanges.flatMap(({ voters = EXCHANGE_VOTERS_MIN }) =>
+    voters < EXCHANGE_VOTERS_MIN ? [voters] : [],
+  )
+  const sizes = [...new Set(small)].sort((a, b) => a - b)
+  return [
+    ...(weights.length === 0 ? [] : [t.withoutExchange(weights.join(', '))]),
+    ...(sizes.length === 0 ? [] : [t.smallGroups(sizes.join(', '))]),
+  ].map((text) => html`<p class="panel">${text}</p>`)
+}

@@ -1,0 +1,90 @@
+/**
+ * Keeps the registers of rolls that follow from evidence, so that voters on paper can be struck off. A register is fixed
+ * when this registrar signs its roll. The register of a roll that others have signed follows the files: a further file
+ * can show an earlier log-in for a key.
+ */
+import { cp, mkdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { equalBytes, fromHex } from '../../../core/base/index.ts'
+import { createDirectory } from '../../../node/file-system.ts'
+import { exists } from '../../../node/home/home.ts'
+import { readInput, replaceFile } from '../../office/files.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../office/limits.ts'
+import { codesIn } from '../../office/voters/forget.ts'
+import { readRoll } from '../../office/voters/roll.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import type { ElectionFolder } from '../folder/election.ts'
+import { acceptedRolls } from '../tasks/enrolment.ts'
+import { keptPath } from '../voters/kept-register.ts'
+import {
+  type Counted,
+  countedIn,
+  folderOf,
+  type MadeRoll,
+  matchingRolls,
+  registerPath,
+  rollPath,
+} from './counted.ts'
+
+/** The rolls that the network has accepted. */
+interface Accepted {
+  /** Their hashes in hexadecimal, by the ids (UUID) of their elections. */
+  readonly accepted: ReadonlyMap<string, string>
+  /** The ids of those that have this registrar's signature. */
+  readonly signed: readonly string[]
+}
+
+/** Keeps the registers of the accepted rolls that a count gives. */
+export async function keepRegisters(
+  folder: ElectionFolder,
+  counted: Counted,
+  { accepted, signed }: Accepted,
+): Promise<void> {
+  for (const roll of await matchingRolls(folder, counted, accepted)) {
+    const isFixed = signed.includes(roll.election) && (await isKept(folder, counted, roll))
+    if (!isFixed) await keepRegister(folder, counted, roll)
+  }
+}
+
+/** Keeps the register of a roll, in place of an earlier one. */
+export async function keepRegister(folder: ElectionFolder, counted: Counted, roll: MadeRoll): Promise<void> {
+  if (counted.isExchange) {
+    const { hash } = await readRoll(rollPath(folder, counted, roll))
+    const register = await readInput(registerPath(folder, counted, roll), CREDENTIALS_BYTES_MAX)
+    return replaceFile(keptPath(folder, hash), register, 0o600)
+  }
+  // Without an exchange, roll and register go where the desk looks for those of voting codes.
+  if ((await codesIn(folder.credentials)).length > 0) return
+  await rm(folder.credentials, { recursive: true, force: true })
+  await createDirectory(folder.credentials, 'file-exists', async (out) => {
+    await mkdir(out, { recursive: true })
+    await cp(join(folderOf(folder), counted.lists), out, { recursive: true })
+  })
+}
+
+/** Returns whether this desk has kept a register of the roll. */
+export async function isKept(folder: ElectionFolder, counted: Counted, roll: MadeRoll): Promise<boolean> {
+  const { hash } = await readRoll(rollPath(folder, counted, roll))
+  if (counted.isExchange) return exists(keptPath(folder, hash))
+  const kept = await folder.roll()
+  return kept !== undefined && equalBytes((await readRoll(kept)).hash, hash)
+}
+
+/** Returns the paths of the registers that this desk has of accepted rolls of exchanges, by their ids (UUID). */
+export async function acceptedRegisters({
+  folder,
+  situation,
+}: ElectionVisit): Promise<ReadonlyMap<string, string>> {
+  const accepted = acceptedRolls(situation)
+  const counted = await countedIn(folder)
+  const matching = counted === undefined ? [] : await matchingRolls(folder, counted, accepted)
+  const registers = new Map<string, string>()
+  for (const [election, hash] of accepted) {
+    const roll = matching.find((one) => one.election === election)
+    const paths = [keptPath(folder, fromHex(hash)!)]
+    if (roll !== undefined) paths.push(registerPath(folder, counted!, roll))
+    for (const path of paths)
+      if (!registers.has(election) && (await exists(path))) registers.set(election, path)
+  }
+  return registers
+}

@@ -1,0 +1,118 @@
+/** Signs the rolls that follow from the evidence of enrolment desks. */
+
+import type { ElectionWithCeremony } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { exchangeIn } from '../../../core/election/any/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../../office/error.ts'
+import { withNetwork } from '../../office/network.ts'
+import type { Desk } from '../../office/prompter.ts'
+import { publishRollFile, readRoll, signRollFile } from '../../office/voters/roll.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { keyPath } from '../keys/offices.ts'
+import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import type { Visit } from '../page.ts'
+import { heldExchanges } from '../tasks/enrolment.ts'
+import { type Counted, type MadeRoll, rollPath } from './counted.ts'
+import { otherGroups, overlapOf } from './other-groups.ts'
+import { isKept, keepRegister } from './registers.ts'
+
+/** What the clerk has said. */
+interface Answers {
+  /** No more files will come. */
+  readonly isComplete: boolean
+  /** The clerk accepts that the named people are on the rolls of two groups. */
+  readonly allowsTwice: boolean
+}
+
+/**
+ * Signs each roll that shares no person with a roll of another group. A new signature can withdraw the one that was
+ * in the way of another roll, so it goes round again. If a roll fails, it signs the others and then throws.
+ */
+export async function signAll(
+  visit: Visit,
+  election: ElectionVisit,
+  counted: Counted,
+  { isComplete, allowsTwice }: Answers,
+  person: Desk,
+): Promise<void> {
+  const readAgain = async ({ draft }: ElectionRecord): Promise<ElectionRecord> =>
+    withNetwork(
+      visit.town!.options,
+      person,
+      async ({ client }) => orFail(await client.election(draft.uuid)).record,
+    )
+  /** Returns false if the roll has to wait. */
+  const sign = async (roll: MadeRoll): Promise<boolean> => {
+    const others = await Promise.all(otherGroups(election, roll).map(readAgain))
+    const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
+    if ((twice.length > 0 && !allowsTwice) || (isUnknown && !isComplete)) return false
+    if (!(await isKept(election.folder, counted, roll))) await keepRegister(election.folder, counted, roll)
+    await signOnce(visit, roll.election, rollPath(election.folder, counted, roll), person)
+    return true
+  }
+  const failures: unknown[] = []
+  const left = new Set(counted.rolls.filter((roll) => !isSpare(election, roll)))
+  let before: number
+  do {
+    before = left.size
+    for (const roll of left) {
+      try {
+        if (!(await sign(roll))) continue
+      } catch (error) {
+        if (error instanceof OfficeError && error.code === 'interrupted') throw error
+        failures.push(error)
+      }
+      left.delete(roll)
+    }
+  } while (left.size < before)
+  if (failures.length > 0) throw failures[0]
+}
+
+/**
+ * Whether a roll is that of a reserve that is not needed so far. With an accepted roll it would be decrypted
+ * too, and the difference of the two results would show the credentials of voters who are in only one.
+ */
+function isSpare({ uuid, situation }: ElectionVisit, roll: MadeRoll): boolean {
+  if (roll.election === uuid) return false
+  const isIt = ({ record }: ElectionWithCeremony): boolean => record.draft.uuid === roll.election
+  const exchange = situation.exchanges?.find(isIt)
+  // Without the exchanges, the desk could not compare the groups either.
+  if (exchange === undefined)
+    throw new OfficeError('no-peer', 'the network has not said which exchanges there are; try again')
+  const isReserve = exchangeIn(exchange.record.draft.questions)?.isReserve === true
+  return isReserve && !heldExchanges(situation).some(isIt)
+}
+
+/**
+ * Signs a list, and first publishes it if it is not on the network. Does nothing if a list is already
+ * accepted, or if the exchange was abandoned.
+ */
+export async function signOnce(
+  { folder, town }: Visit,
+  uuid: string,
+  file: string,
+  person: Desk,
+): Promise<void> {
+  const { hash } = await readRoll(file)
+  const { record } = await withNetwork(town!.options, person, async ({ client }) =>
+    orFail(await client.election(uuid)),
+  )
+  if (record.roll !== undefined && toHex(record.roll.hash) !== toHex(hash))
+    person.warn(
+      `NOT COMPARED: the list that was accepted for ${uuid} is not the one of this desk, ` +
+        'so a person could be on it and on another list. ' +
+        'Ask for the registers of all lists, and compare them at once with psephos roll check.',
+    )
+  if (record.roll !== undefined || record.phase === 'abandoned') return
+  const isThere = record.rolls.some((one) => toHex(one.hash) === toHex(hash) && one.received === one.chunks)
+  const key = keyPath(folder, 'registrar')
+  // signAll has left out the reserves that are not needed.
+  const choices = { withoutAbandoned: true, earlyReserve: 'sign' } as const
+  const options = { ...town!.options, key, timeout: FINALITY_TIMEOUT_S, ...choices }
+  try {
+    await (isThere ? signRollFile : publishRollFile)(uuid, file, options, person)
+  } finally {
+    town!.forget(uuid)
+  }
+}

@@ -1,0 +1,142 @@
+/**
+ * The files of an election in the desk's folder:
+ *
+ *     draft.json            the draft, as `psephos election draft` takes it
+ *     voters-1.xlsx ...     the lists of voters, the last one of which counts
+ *     credentials/          what `psephos credentials generate` wrote
+ *     credentials.roll-HASH the codes of this desk's other rolls, until one roll is accepted
+ *     register-HASH.csv     the register of another registrar's roll or of an exchange's, as it was first seen
+ *     paper.json            the voters on paper, whose lists are in paper-1.xlsx ...
+ *     who-voted.xlsx        the list of who has voted, if there is one; attendance.json says why, and until when
+ *     journal.json          what these files do not show
+ */
+
+import { realpathSync } from 'node:fs'
+import { readdir } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import * as z from 'zod'
+import { isUuid } from '../../../core/election/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { OfficeError } from '../../office/error.ts'
+import type { VoterOptions } from '../../office/voters/voter-list.ts'
+import { type DraftContent, draftContent, NO_DRAFT } from '../draft/content.ts'
+import type { DeskFolder } from './folder.ts'
+import { JsonFile } from './json-file.ts'
+
+/** A list of voters in the folder, and how to read it. */
+export interface StoredList {
+  /** The name of the file. */
+  readonly file: string
+  readonly options: VoterOptions
+  readonly voters: number
+}
+
+/** What letters say besides the names and codes. */
+export interface LetterSettings {
+  readonly language: string
+  readonly page: string
+  readonly contact: string
+}
+
+/** The content of `journal.json`. */
+export interface Journal {
+  readonly version: 1
+  /** Whether the draft may have been sent, so that it must not change any more. */
+  readonly isPublishing: boolean
+  /** The key of the administrator that sent the draft, in hexadecimal. */
+  readonly publisher?: string | undefined
+  readonly voters?: StoredList | undefined
+  /** A list that the clerk has not accepted yet. */
+  readonly offered?: Omit<StoredList, 'voters'> | undefined
+  /** The list of each set of codes, by the hash of its roll; see `voters/code-sets.ts`. */
+  readonly codeSets?: Readonly<Record<string, StoredList>> | undefined
+  /** The list with which this desk has compared each roll of another registrar, by the roll's hash. */
+  readonly comparedLists?: Readonly<Record<string, StoredList>> | undefined
+  /** The clerk's newest list, if the accepted roll is that of an earlier one. */
+  readonly newerVoters?: StoredList | undefined
+  readonly letters?: LetterSettings | undefined
+  /** The batches of letters that the clerk has printed, from 1. */
+  readonly printed: readonly number[]
+}
+
+export const LIST_OPTIONS: z.ZodType<VoterOptions> = z
+  .looseObject({
+    encoding: z.string(),
+    sheet: z.string(),
+    nameColumn: z.string(),
+    weightColumn: z.string(),
+    hiddenRows: z.enum(['keep', 'skip']),
+  })
+  .partial() as z.ZodType<VoterOptions>
+
+const STORED_LIST = z.object({ file: z.string(), options: LIST_OPTIONS, voters: z.int() })
+
+const JOURNAL = z.looseObject({
+  version: z.literal(1),
+  isPublishing: z.boolean().default(false),
+  publisher: z.string().optional(),
+  voters: STORED_LIST.optional(),
+  codeSets: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
+  comparedLists: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
+  newerVoters: STORED_LIST.optional(),
+  offered: z.object({ file: z.string(), options: LIST_OPTIONS }).optional(),
+  letters: z.object({ language: z.string(), page: z.string(), contact: z.string() }).optional(),
+  printed: z.array(z.int()).default([]),
+}) as z.ZodType<Journal>
+
+export class ElectionFolder {
+  readonly uuid: string
+  readonly path: string
+  readonly draft: JsonFile<DraftContent>
+  readonly journal: JsonFile<Journal>
+
+  constructor(desk: DeskFolder, uuid: string) {
+    if (!isUuid(uuid)) throw new OfficeError('unknown-election', `"${uuid}" is not the id of an election`)
+    this.uuid = uuid
+    this.path = join(desk.path, 'elections', uuid)
+    requireOwnFolder(this.path, uuid)
+    this.draft = new JsonFile(join(this.path, 'draft.json'), draftContent, { ...NO_DRAFT, uuid })
+    this.journal = new JsonFile(join(this.path, 'journal.json'), JOURNAL, { version: 1 })
+  }
+
+  /** Whether this desk has drafted the election. */
+  hasDraft(): Promise<boolean> {
+    return exists(this.draft.path)
+  }
+
+  /** The directory with the voting codes, the register and the roll. */
+  get credentials(): string {
+    return join(this.path, 'credentials')
+  }
+
+  /** The path of the roll; undefined until the codes are made. */
+  async roll(): Promise<string | undefined> {
+    const path = join(this.credentials, 'roll.json')
+    return (await exists(path)) ? path : undefined
+  }
+}
+
+/** Windows and macOS ignore case in names, and any administrator can draft an id that differs only in case. */
+function requireOwnFolder(path: string, uuid: string): void {
+  const name = realName(path)
+  if (name !== uuid && name.toLowerCase() === uuid.toLowerCase())
+    throw new OfficeError(
+      'unknown-election',
+      `this desk cannot open election ${uuid}: its folder would be that of election ${name}`,
+    )
+}
+
+function realName(path: string): string {
+  try {
+    return basename(realpathSync.native(path))
+  } catch {
+    // There is no such folder yet, or the file system does not tell.
+    return basename(path)
+  }
+}
+
+/** Returns the ids of the elections that have files on this desk. */
+export async function electionsIn(desk: DeskFolder): Promise<readonly string[]> {
+  const names = await readdir(join(desk.path, 'elections')).catch(() => [])
+  return names.filter(isUuid)
+}

@@ -1,0 +1,90 @@
+/**
+ * The desk's folder, which has all that the clerk has made. Every file is written as a whole or not at all, so the desk can be stopped at any moment. The commands of
+ * `psephos` take the same files.
+ *
+ *     desk.json                   how to reach the network, and what letters say of the office
+ *     genesis.json                the network
+ *     keys/OFFICE/OFFICE.key      an encrypted key of an administrator or registrar, with its card
+ *     elections/UUID/             an election (`election.ts`)
+ */
+import { readdir } from 'node:fs/promises'
+import { join, resolve } from 'node:path'
+import * as z from 'zod'
+import type { Trust } from '../../../client/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { OfficeError } from '../../office/error.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../office/files.ts'
+import { readTrust } from '../../office/network.ts'
+import { JsonFile } from './json-file.ts'
+
+/** The content of `desk.json`. */
+export interface DeskSettings {
+  readonly version: 1
+  /** Addresses of nodes to ask. None: those of the genesis file. */
+  readonly peers: readonly string[]
+  /** Addresses of the voters' page, for letters. */
+  readonly page: readonly string[]
+  /** The language that the clerk has chosen; empty for the browser's. */
+  readonly language: string
+  /** The office that helps voters. */
+  readonly contact: string
+  /** The SHA-256 of each key file whose copy the clerk has shown to the desk, by office. */
+  readonly backups: Readonly<Record<string, string>>
+}
+
+/** Fields that this release does not know are kept. */
+const SETTINGS: z.ZodType<DeskSettings> = z.looseObject({
+  version: z.literal(1),
+  peers: z.array(z.string()).default([]),
+  page: z.array(z.string()).default([]),
+  language: z.string().default(''),
+  contact: z.string().default(''),
+  backups: z.record(z.string(), z.string()).default({}),
+})
+
+export class DeskFolder {
+  readonly path: string
+  readonly settings: JsonFile<DeskSettings>
+
+  private constructor(path: string) {
+    this.path = path
+    this.settings = new JsonFile(join(path, 'desk.json'), SETTINGS, { version: 1 })
+  }
+
+  /** Opens a folder, or makes a new one. Refuses a folder with other files. */
+  static async open(given: string): Promise<DeskFolder> {
+    const path = resolve(given)
+    await makePrivateDirectory(path)
+    const names = await readdir(path)
+    const folder = new DeskFolder(path)
+    if (!names.includes('desk.json')) {
+      if (names.some((name) => !name.startsWith('.')))
+        throw new OfficeError(
+          'not-a-desk',
+          `${path} has other files and is not the folder of a desk; name an empty or a new folder`,
+        )
+      await folder.settings.change((settings) => settings)
+    }
+    return folder
+  }
+
+  get genesisPath(): string {
+    return join(this.path, 'genesis.json')
+  }
+
+  /** The network of the desk; undefined until the clerk has chosen it. */
+  async trust(): Promise<Trust | undefined> {
+    return (await exists(this.genesisPath)) ? readTrust(this.genesisPath) : undefined
+  }
+
+  /** Stores the network. `desk.json` is written first, because the genesis file completes the choice. */
+  async setNetwork(genesis: Uint8Array, settings: Partial<DeskSettings>): Promise<void> {
+    await this.settings.change((before) => ({ ...before, ...settings }))
+    await replaceFile(this.genesisPath, genesis)
+  }
+
+  /** Reads a file of the folder by the parts of its path. */
+  read(bytesMax: number, ...parts: readonly string[]): Promise<Uint8Array> {
+    return readInput(join(this.path, ...parts), bytesMax)
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * The page in the folder that opens the desk in a browser. It exists while a desk works there, so it also tells a second desk of the first one: two desks would undo each
+ * other's changes.
+ *
+ * Its address has the desk's secret, and other users of the machine see the arguments of programs. So programs that open the browser name this page, which only
+ * the clerk can read. Its name has no dot at the beginning, because browsers in a sandbox (snap) cannot read hidden files.
+ */
+import { randomUUID } from 'node:crypto'
+import { readFile, rename, unlink, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import { unwritable } from '../../office/files.ts'
+import { html } from '../../office/html.ts'
+import { languageOf } from '../languages.ts'
+import { DOOR_WAIT_MS, DOOR_WRITING_MS } from '../limits.ts'
+import type { Texts } from '../texts/en.ts'
+
+const ADDRESS = /http:\/\/127\.0\.0\.1:\d{1,5}\/\?key=([\w-]+)/
+
+/** Returns the path of the page in a desk's folder. */
+export function doorOf(folder: string): string {
+  return join(folder, 'open-desk.html')
+}
+
+/** Takes the folder for the desk at `url`. If another desk works there, returns the address of that one. */
+export async function enter(folder: string, url: string, texts: Texts): Promise<string> {
+  const door = doorOf(folder)
+  for (;;) {
+    try {
+      await writeFile(door, pageTo(url, texts), { flag: 'wx', mode: 0o600 })
+      return url
+    } catch (error) {
+      if (!hasCode(error, 'EEXIST')) unwritable(door)(error)
+    }
+    const other = await addressAt(door)
+    if (other !== undefined && (await isOpen(other))) return other
+    // That desk was killed.
+    await leave(folder, other)
+  }
+}
+
+/** Removes the page, unless it leads to another desk than the one at `url`. */
+export async function leave(folder: string, url: string | undefined): Promise<void> {
+  const door = doorOf(folder)
+  const aside = `${door}.${randomUUID()}`
+  try {
+    // Another desk may replace the page between a look at it and its removal. So it is moved first.
+    await rename(door, aside)
+    if ((await addressIn(aside)) === url) await unlink(aside)
+    else await rename(aside, door)
+  } catch (error) {
+    // Another desk may have removed it.
+    if (!hasCode(error, 'ENOENT')) unwritable(door)(error)
+  }
+}
+
+function hasCode(error: unknown, code: string): boolean {
+  return error instanceof Error && 'code' in error && error.code === code
+}
+
+function pageTo(url: string, texts: Texts): string {
+  return html`<!DOCTYPE html>
+<html${languageOf(texts)}><head><meta charset="utf-8"><meta name="referrer" content="no-referrer">
+<meta http-equiv="refresh" content="0; url=${url}"><title>${texts.desk}</title></head>
+<body><p><a href="${url}">${texts.continue}</a></p></body></html>
+`.text
+}
+
+async function addressIn(path: string): Promise<string | undefined> {
+  return ADDRESS.exec(await readFile(path, 'utf8').catch(() => ''))?.[0]
+}
+
+/** Reads the address, and waits for a moment if the page is just being written. */
+async function addressAt(path: string): Promise<string | undefined> {
+  const address = await addressIn(path)
+  if (address !== undefined) return address
+  await wait(DOOR_WRITING_MS)
+  return addressIn(path)
+}
+
+/** Whether a desk answers at the address, and not another program that has the port now. */
+async function isOpen(url: string): Promise<boolean> {
+  const secret = ADDRESS.exec(url)?.[1] ?? ''
+  const signal = AbortSignal.timeout(DOOR_WAIT_MS)
+  const answer = await fetch(url, { signal, redirect: 'manual' }).catch(() => undefined)
+  await answer?.body?.cancel()
+  return answer?.headers.getSetCookie().some((cookie) => cookie.includes(`=${secret};`)) ?? false
+}

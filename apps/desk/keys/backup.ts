@@ -1,0 +1,54 @@
+/** Leads to copies of the keys on another medium, and checks them. */
+import { join } from 'node:path'
+import { MAX_KEY_FILE_BYTES } from '../../../node/limits.ts'
+import { html } from '../../office/html.ts'
+import type { Form } from '../forms.ts'
+import { actions, button, field, fileForm } from '../frame/parts.ts'
+import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { heldOffices, showBackup } from './offices.ts'
+import { officeOf } from './page.ts'
+
+export const backupPage: Page = { path: 'backup', show: (visit) => screenOf(visit), take }
+
+/** Saves the file of a key, which is encrypted. */
+export const keyFilePage: Page = {
+  path: 'key-file',
+  show: async ({ folder, query }) => {
+    const office = officeOf(query.office)
+    const content = await folder.read(MAX_KEY_FILE_BYTES, join('keys', office, `${office}.key`))
+    return { content, type: 'application/octet-stream', saveAs: `${office}.key` }
+  },
+}
+
+async function screenOf({ texts, folder }: Visit, mistakes: Mistakes = {}): Promise<Screen> {
+  const t = texts.keys
+  const held = await heldOffices(folder)
+  const missing = held.filter(({ isBackedUp }) => !isBackedUp)
+  return {
+    title: t.backupTitle,
+    back: ['keys', t.title],
+    mistakes,
+    body: html`${held.length > 0 && missing.length === 0 ? html`<p class="panel">${t.allCopied}</p>` : html`<p>${t.backupStory}</p>`}
+<ul class="rows">${held.map(
+      ({ office, isBackedUp }) =>
+        html`<li><a href="${linkTo('key-file', { office })}">${t.saveKey[office]}</a> <span class="quiet">${isBackedUp ? t.isCopied : t.notCopied}</span></li>`,
+    )}</ul>
+${
+  missing.length === 0
+    ? html`<p><a class="button" href="elections">${texts.continue}</a></p>`
+    : fileForm(
+        'backup',
+        html`${field({ name: 'copy', label: t.copyFile, type: 'file' }, mistakes)}${actions(button(t.check))}`,
+      )
+}`,
+  }
+}
+
+async function take(visit: Visit, form: Form): Promise<Answer> {
+  const { texts, folder } = visit
+  const copy = await form.file('copy')
+  if (copy === undefined) return screenOf(visit, { copy: texts.keys.noCopy })
+  const isCopy =
+    copy.bytes.length <= MAX_KEY_FILE_BYTES && (await showBackup(folder, copy.bytes)) !== undefined
+  return isCopy ? { goTo: 'backup' } : screenOf(visit, { copy: texts.keys.badCopy })
+}

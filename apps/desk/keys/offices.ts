@@ -1,0 +1,115 @@
+/** The offices that this clerk holds: their keys in the desk's folder, and how they stand in the network. */
+import { join } from 'node:path'
+import type { CertifiedGenesis } from '../../../client/index.ts'
+import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { createDirectory } from '../../../node/file-system.ts'
+import { decodeCard, type OfficeCard } from '../../../node/home/card.ts'
+import { exists } from '../../../node/home/home.ts'
+import { loadKey } from '../../../node/keys/keys.ts'
+import type { Protection } from '../../../node/keys/keystore.ts'
+import { MAX_CARD_BYTES, MAX_KEY_FILE_BYTES } from '../../../node/limits.ts'
+import { ofFile } from '../../office/error.ts'
+import { readInput } from '../../office/files.ts'
+import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/keys.ts'
+import type { DeskFolder } from '../folder/folder.ts'
+
+export const OFFICES = ['administrator', 'registrar'] as const
+export type DeskOffice = (typeof OFFICES)[number]
+
+/** An office whose key is on this desk. */
+export interface HeldOffice {
+  readonly office: DeskOffice
+  readonly name: string
+  readonly publicKey: Uint8Array
+  /** Whether the clerk has shown a copy of the key file to the desk. */
+  readonly isBackedUp: boolean
+}
+
+export function keyPath({ path }: DeskFolder, office: DeskOffice): string {
+  return join(path, 'keys', office, `${office}.key`)
+}
+
+/** Reads which offices this desk holds. */
+export async function heldOffices(folder: DeskFolder): Promise<readonly HeldOffice[]> {
+  const { backups } = await folder.settings.read()
+  const held = OFFICES.map(async (office): Promise<readonly HeldOffice[]> => {
+    const path = keyPath(folder, office)
+    const cardPath = cardFileOf(path)
+    if (!(await exists(path))) return []
+    const { name, publicKey } = ofFile(cardPath, decodeCard(await readInput(cardPath, MAX_CARD_BYTES)))
+    const isBackedUp = backups[office] === toHex(sha256(await readInput(path, MAX_KEY_FILE_BYTES)))
+    return [{ office, name, publicKey: fromHex(publicKey)!, isBackedUp }]
+  })
+  return (await Promise.all(held)).flat()
+}
+
+/** Creates the key of an office. Fails if there is one already. */
+export function createKey(folder: DeskFolder, card: KeyHolder, protection: Protection): Promise<void> {
+  return inNewDirectory(folder, card.office, async (path) => {
+    await createOfficeKey(path, card, protection)
+  })
+}
+
+/** Stores a key that the clerk brings, encrypted with the passphrase. `file` is the path of the file. */
+export function storeKey(
+  folder: DeskFolder,
+  holder: KeyHolder,
+  key: Uint8Array,
+  protection: Protection,
+): Promise<void> {
+  return inNewDirectory(folder, holder.office, async (path) => {
+    await saveOfficeKey(path, key, holder, protection)
+  })
+}
+
+type KeyHolder = Pick<OfficeCard, 'name'> & { readonly office: DeskOffice }
+
+/** Key and card get their names together, so that there is never one without the other. */
+async function inNewDirectory(
+  { path }: DeskFolder,
+  office: DeskOffice,
+  fill: (key: string) => Promise<void>,
+): Promise<void> {
+  await createDirectory(join(path, 'keys', office), 'file-exists', (draft) =>
+    fill(join(draft, `${office}.key`)),
+  )
+}
+
+/** Whether a passphrase opens the key of an office. Throws other errors. */
+export async function isPassphrase(
+  folder: DeskFolder,
+  office: DeskOffice,
+  passphrase: string,
+): Promise<boolean> {
+  try {
+    await loadKey(keyPath(folder, office), office, async () => passphrase)
+    return true
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'passphrase-wrong') return false
+    throw error
+  }
+}
+
+/** Remembers that there is a copy of a key file, and returns its office. Returns undefined if it is no copy of a key of this desk. */
+export async function showBackup(folder: DeskFolder, copy: Uint8Array): Promise<DeskOffice | undefined> {
+  for (const { office } of await heldOffices(folder)) {
+    if (!equalBytes(copy, await readInput(keyPath(folder, office), MAX_KEY_FILE_BYTES))) continue
+    await folder.settings.change((settings) => ({
+      ...settings,
+      backups: { ...settings.backups, [office]: toHex(sha256(copy)) },
+    }))
+    return office
+  }
+  return undefined
+}
+
+/** The name under which a key holds an office in the network now; undefined if it does not. */
+export function nameInNetwork(
+  { next }: Pick<CertifiedGenesis, 'next'>,
+  office: DeskOffice,
+  publicKey: Uint8Array,
+): string | undefined {
+  const holders = office === 'administrator' ? next.administrators : next.registrars
+  return holders.find((party) => equalBytes(party.publicKey, publicKey))?.name
+}

@@ -1,0 +1,144 @@
+/** The keys of the clerk: which offices this desk holds, and how to get a key. */
+import { join } from 'node:path'
+import { publicKeyOf } from '../../../core/crypto/index.ts'
+import { isPartyName } from '../../../node/home/card.ts'
+import { openKey } from '../../../node/keys/keys.ts'
+import { faultOfPassphrase, normalisePassphrase } from '../../../node/keys/keystore.ts'
+import { MAX_CARD_BYTES, MAX_NAME_LENGTH } from '../../../node/limits.ts'
+import { type Html, html } from '../../office/html.ts'
+import { cardFileOf } from '../../office/keys.ts'
+import type { Form } from '../forms.ts'
+import { actions, button, field, fileForm, form, hidden, readyText } from '../frame/parts.ts'
+import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { codeOf } from '../problem.ts'
+import {
+  createKey,
+  type DeskOffice,
+  type HeldOffice,
+  heldOffices,
+  nameInNetwork,
+  OFFICES,
+  storeKey,
+} from './offices.ts'
+
+export const keysPage: Page = { path: 'keys', show: showKeys }
+export const keyPage: Page = {
+  path: 'key',
+  show: async (visit) => getting(visit, officeOf(visit.query.office)),
+  take,
+}
+export const cardPage: Page = {
+  path: 'card',
+  show: async ({ folder, query }) => {
+    const office = officeOf(query.office)
+    const card = cardFileOf(join('keys', office, `${office}.key`))
+    return {
+      content: await folder.read(MAX_CARD_BYTES, card),
+      type: 'application/json',
+      saveAs: `${office}.card.json`,
+    }
+  },
+}
+
+/** Returns the office that an address or a form names. */
+export function officeOf(text: string | undefined): DeskOffice {
+  return text === 'registrar' ? 'registrar' : 'administrator'
+}
+
+async function showKeys(visit: Visit): Promise<Screen> {
+  const { texts, folder } = visit
+  const held = await heldOffices(folder)
+  const parts = OFFICES.map(async (office) => {
+    const one = held.find((each) => each.office === office)
+    return html`<section><h2>${texts.keys.offices[office]}</h2><p class="quiet">${texts.keys.duties[office]}</p>
+${one === undefined ? html`<p>${texts.keys.none}</p><p><a class="button secondary" href="${linkTo('key', { office })}">${texts.keys.getFor[office]}</a></p>` : await standingOf(visit, one)}</section>`
+  })
+  return { title: texts.keys.title, body: html`<p>${texts.keys.story}</p>${await Promise.all(parts)}` }
+}
+
+async function standingOf({ texts, town }: Visit, { office, name, publicKey }: HeldOffice): Promise<Html> {
+  const t = texts.keys
+  const reading = await town!.offices()
+  if (reading.value === undefined) return html`<p>${t.unknownOffice(name)}</p>`
+  const known = nameInNetwork(reading.value, office, publicKey)
+  if (known !== undefined) return html`<p>${t.inOffice(known)}</p>`
+  const message = t.messageText(town!.trust.genesis.network, t.offices[office], name)
+  return html`<p>${t.notInOffice(name)}</p>
+<p><a class="button secondary" href="${linkTo('card', { office })}">${t.card}</a></p><p class="quiet">${t.cardStory}</p>
+${readyText(texts, `message-${office}`, t.message, message)}`
+}
+
+/** Tells the browser not to fill in a stored passphrase. */
+const NEW = { autocomplete: 'new-password' } as const
+
+function getting({ texts }: Visit, office: DeskOffice, mistakes: Mistakes = {}, sent?: Form): Screen {
+  const t = texts.keys
+  const isFile = sent?.text('does') === 'take'
+  const name = { value: sent?.text('name') ?? '' }
+  return {
+    title: t.getFor[office],
+    back: ['keys', t.title],
+    mistakes,
+    body: html`<p>${t.duties[office]}</p>
+<h2>${t.new}</h2>
+${form(
+  'key',
+  html`${hidden('office', office)}
+${field({ name: 'name', label: t.name, ...name, more: { maxlength: MAX_NAME_LENGTH, autocomplete: 'organization' } }, mistakes)}
+${field({ name: 'passphrase', label: t.newPassphrase, hint: t.newPassphraseHint, type: 'password', more: NEW }, mistakes)}
+${field({ name: 'again', label: t.again, type: 'password', more: NEW }, mistakes)}
+${actions(button(t.create, 'create'))}`,
+)}
+<details${isFile ? html` open` : undefined}><summary>${t.bring}</summary>
+${fileForm(
+  'key',
+  html`${hidden('office', office)}
+${field({ name: 'file', label: t.file, hint: t.fileHint, type: 'file' }, mistakes)}
+${field({ name: 'file-passphrase', label: t.filePassphrase, hint: t.filePassphraseHint, type: 'password' }, mistakes)}
+${actions(button(t.take, 'take', 'secondary'))}`,
+)}</details>`,
+  }
+}
+
+async function take(visit: Visit, sent: Form): Promise<Answer> {
+  const office = officeOf(sent.text('office'))
+  if ((await heldOffices(visit.folder)).some((one) => one.office === office)) return { goTo: 'keys' }
+  const mistakes = await (sent.text('does') === 'take' ? takeFile : takeNew)(visit, office, sent)
+  return Object.keys(mistakes).length > 0 ? getting(visit, office, mistakes, sent) : { goTo: 'backup' }
+}
+
+async function takeNew({ texts, folder }: Visit, office: DeskOffice, sent: Form): Promise<Mistakes> {
+  const t = texts.keys
+  const name = sent.text('name')
+  const passphrase = normalisePassphrase(sent.exact('passphrase'))
+  const mistakes = {
+    ...(!isPartyName(name) && { name: t.noName }),
+    ...(faultOfPassphrase(passphrase) !== undefined && { passphrase: t.shortPassphrase }),
+    ...(sent.exact('passphrase') !== sent.exact('again') && { again: t.differ }),
+  }
+  if (Object.keys(mistakes).length === 0) await createKey(folder, { office, name }, { passphrase })
+  return mistakes
+}
+
+/** Takes a key that the network knows, so that a wrong file shows at once. */
+async function takeFile({ texts, folder, town }: Visit, office: DeskOffice, sent: Form): Promise<Mistakes> {
+  const t = texts.keys
+  const file = await sent.file('file')
+  if (file === undefined) return { file: t.noFile }
+  const passphrase = normalisePassphrase(sent.exact('file-passphrase'))
+  if (faultOfPassphrase(passphrase) !== undefined) return { 'file-passphrase': t.shortPassphrase }
+  let key: Uint8Array
+  try {
+    key = await openKey(file.name, file.bytes, office, async () => passphrase)
+  } catch (error) {
+    return codeOf(error) === 'passphrase-wrong'
+      ? { 'file-passphrase': t.wrongPassphrase }
+      : { file: t.badFile }
+  }
+  const offices = await town!.offices()
+  if (offices.value === undefined) return { '': texts.errors['no-peer']! }
+  const name = nameInNetwork(offices.value, office, publicKeyOf(key))
+  if (name === undefined) return { file: t.strangeKey }
+  await storeKey(folder, { office, name }, key, { passphrase })
+  return {}
+}

@@ -1,0 +1,194 @@
+/** The settings of the office's mail server, and a test e-mail to the clerk, which must have worked before anything goes to voters. */
+import { OfficeError } from '../../office/error.ts'
+import { type Html, html } from '../../office/html.ts'
+import { addressIn } from '../../office/mail/addresses.ts'
+import { MAILS_PER_MINUTE_MAX } from '../../office/mail/limits.ts'
+import { MailConnection, type MailServer } from '../../office/mail/server.ts'
+import type { DeskFolder } from '../folder/folder.ts'
+import { versionOf } from '../folder/json-file.ts'
+import { type Form, isOutdated } from '../forms.ts'
+import { actions, button, choices, type Field, field, form, hidden } from '../frame/parts.ts'
+import { workingScreen, workReport } from '../frame/working.ts'
+import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { codeOf } from '../problem.ts'
+import type { Texts } from '../texts/en.ts'
+import { passwordField } from './parts.ts'
+import { forgetPassword, knownPassword, rememberPassword, type ServerSettings, serverFile } from './store.ts'
+
+/** The election to which the page leads back is in its address. */
+export const mailServerPage: Page = {
+  path: 'mail-server',
+  show: async (visit) => {
+    const { election = '', to = '' } = visit.query
+    const place = placeOf(election, to)
+    const settings = await serverFile(visit.folder).read()
+    return workingScreen(visit, place) ?? screenOf(visit, election, to, { settings, stored: settings })
+  },
+  take,
+}
+
+const placeOf = (election: string, to: string): string => linkTo('mail-server', { election, to })
+
+/** The settings in the form, and those that are stored. */
+interface Shown {
+  readonly settings: MailServer & { readonly isTested?: boolean }
+  readonly stored: MailServer
+}
+
+function screenOf(
+  visit: Visit,
+  election: string,
+  to: string,
+  { settings, stored }: Shown,
+  mistakes: Mistakes = {},
+): Screen {
+  const { texts, folder, work } = visit
+  const t = texts.mailServer
+  const back = linkTo('mail', { election })
+  const place = placeOf(election, to)
+  const hasArrived = to !== '' && work.at(place)?.state === 'done' && settings.isTested === true
+  const editing = html`<p>${t.story}</p>
+${form(
+  'mail-server',
+  html`${hidden('election', election)}${hidden('before', versionOf(valuesOf(stored)))}${fieldsOf(texts, settings, mistakes)}
+${passwordField(texts, knownPassword(folder) !== undefined, mistakes)}
+${field({ name: 'to', label: t.to, value: to || settings.replyTo || settings.from, more: ADDRESS }, mistakes)}
+${actions(button(t.test, 'test'))}`,
+)}`
+  return {
+    title: t.title,
+    back: [back, texts.mail.title],
+    mistakes,
+    body: hasArrived
+      ? html`<p class="panel" dir="auto">${t.tested(to)}</p>${actions(html`<a class="button" href="${back}">${t.arrived}</a>`)}<details><summary>${t.change}</summary>${editing}</details>`
+      : html`${workReport(visit, place)}${editing}`,
+  }
+}
+
+const ADDRESS = { autocomplete: 'email', inputmode: 'email', spellcheck: 'false' }
+const PLAIN = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none' }
+
+function fieldsOf(texts: Texts, settings: MailServer, mistakes: Mistakes): Html {
+  const t = texts.mailServer
+  const { host, port, encryption, user, from, name, replyTo, pace } = settings
+  const number = { type: 'number', more: { class: 'short', min: 1 } } as const
+  const first: readonly Field[] = [
+    { name: 'host', label: t.host, hint: t.hostHint, value: host, more: PLAIN },
+    { name: 'port', label: t.port, hint: t.portHint, value: `${port}`, ...number },
+  ]
+  const rest: readonly Field[] = [
+    { name: 'from', label: t.from, hint: t.fromHint, value: from, more: ADDRESS },
+    { name: 'name', label: t.name, hint: t.nameHint, value: name },
+    { name: 'replyTo', label: t.replyTo, hint: t.replyToHint, value: replyTo, more: ADDRESS },
+    { name: 'pace', label: t.pace, hint: t.paceHint, value: `${pace}`, ...number },
+    {
+      name: 'user',
+      label: t.user,
+      hint: t.userHint,
+      value: user,
+      more: { ...PLAIN, autocomplete: 'username' },
+    },
+  ]
+  return html`${first.map((one) => field(one, mistakes))}
+${choices({
+  name: 'encryption',
+  legend: t.encryption,
+  value: encryption,
+  options: (['starttls', 'tls', 'none'] as const).map((value) => {
+    const { name: text, about: hint } = t.encryptions[value]
+    return { value, text, hint }
+  }),
+})}
+${rest.map((one) => field(one, mistakes))}`
+}
+
+async function take(visit: Visit, sent: Form): Promise<Answer> {
+  const { texts, folder, work } = visit
+  const election = sent.text('election')
+  const to = sent.text('to')
+  const file = serverFile(folder)
+  const server = settingsFrom(sent)
+  const password = sent.exact('password') || (knownPassword(folder) ?? '')
+  const mistakes = mistakesOf(texts, server, to, password)
+  const stored = await file.read()
+  const isLate = isOutdated(sent, valuesOf(stored), valuesOf(server))
+  const wrong = isLate ? { '': texts.changedElsewhere, ...mistakes } : mistakes
+  if (Object.keys(wrong).length > 0) return screenOf(visit, election, to, { settings: server, stored }, wrong)
+  const change = (isTested: boolean): Promise<ServerSettings> =>
+    file.change((before) => ({ ...before, ...server, isTested }))
+  await change(false)
+  if (password !== '') rememberPassword(folder, password)
+  const place = placeOf(election, to)
+  await work.begin(place, async () => {
+    await sendTest(visit, server, password, to)
+    await change(true)
+  })
+  return { goTo: place }
+}
+
+/** The settings without the order in which they are stored. */
+function valuesOf({
+  host,
+  port,
+  user,
+  encryption,
+  from,
+  name,
+  replyTo,
+  pace,
+}: MailServer): readonly unknown[] {
+  return [host, port, user, encryption, from, name, replyTo, pace]
+}
+
+function settingsFrom(sent: Form): MailServer {
+  const encryption = sent.text('encryption')
+  return {
+    ...{ host: sent.text('host'), port: Number(sent.text('port')), user: sent.text('user') },
+    encryption: encryption === 'tls' || encryption === 'none' ? encryption : 'starttls',
+    ...{ from: sent.text('from'), name: sent.text('name').replace(/\p{C}/gu, ' ') },
+    ...{ replyTo: sent.text('replyTo'), pace: Number(sent.text('pace')) },
+  }
+}
+
+function mistakesOf(texts: Texts, server: MailServer, to: string, password: string): Mistakes {
+  const t = texts.mailServer.faults
+  const { host, port, from, replyTo, pace, user } = server
+  const isNumber = (value: number, most: number): boolean =>
+    Number.isInteger(value) && value >= 1 && value <= most
+  const isAddress = (text: string): boolean => addressIn(text) === text
+  return {
+    ...(!/^[\p{L}\p{N}.:-]+$/u.test(host) && { host: t.host }),
+    ...(!isNumber(port, 65_535) && { port: t.port }),
+    ...(!isAddress(from) && { from: t.address }),
+    ...(replyTo !== '' && !isAddress(replyTo) && { replyTo: t.address }),
+    ...(!isNumber(pace, MAILS_PER_MINUTE_MAX) && { pace: t.pace(MAILS_PER_MINUTE_MAX) }),
+    ...(user !== '' && password === '' && { password: t.password }),
+    ...(!isAddress(to) && { to: t.address }),
+  }
+}
+
+async function sendTest(
+  { texts, folder }: Visit,
+  server: MailServer,
+  password: string,
+  to: string,
+): Promise<void> {
+  const { testSubject: subject, testText: text } = texts.mailServer
+  const connection = await withPassword(folder, () => MailConnection.open(server, password))
+  try {
+    const outcome = await connection.send(to, { subject, text })
+    if (outcome.what === 'handed') return
+    const code = { refused: 'mail-recipient-refused', later: 'mail-busy' }[outcome.what as string]
+    throw new OfficeError(code ?? 'mail-unreachable', `${server.host}: ${outcome.reason}`)
+  } finally {
+    connection.close()
+  }
+}
+
+/** Forgets a password that the server refuses, so that the next page asks for it. */
+export async function withPassword<T>(folder: DeskFolder, act: () => Promise<T>): Promise<T> {
+  return act().catch((error: unknown) => {
+    if (codeOf(error) === 'mail-login-refused') forgetPassword(folder)
+    throw error
+  })
+}

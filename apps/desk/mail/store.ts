@@ -1,0 +1,94 @@
+/**
+ * What the room of e-mails keeps: the mail server of the office for all elections (`mail-server.json`), and for each election the texts (`mail.json`) and the book of
+ * all e-mails (`mail.jsonl`). The password is only in memory, as long as the desk runs.
+ */
+import { join } from 'node:path'
+import * as z from 'zod'
+import { exists } from '../../../node/home/home.ts'
+import { MailBook } from '../../office/mail/book.ts'
+import { MAILS_PER_MINUTE } from '../../office/mail/limits.ts'
+import { readRecipients, registerIn } from '../../office/mail/recipients.ts'
+import type { MailServer } from '../../office/mail/server.ts'
+import { MAILINGS, type Mailing, type MailText } from '../../office/mail/text.ts'
+import type { ElectionFolder } from '../folder/election.ts'
+import type { DeskFolder } from '../folder/folder.ts'
+import { JsonFile } from '../folder/json-file.ts'
+import type { MailsSent } from '../tasks/task.ts'
+
+export interface ServerSettings extends MailServer {
+  readonly version: 1
+  /** Whether the server has taken a test e-mail with these settings. */
+  readonly isTested: boolean
+}
+
+const SERVER = z.looseObject({
+  version: z.literal(1),
+  host: z.string().default(''),
+  port: z.int().default(587),
+  encryption: z.enum(['starttls', 'tls', 'none']).default('starttls'),
+  user: z.string().default(''),
+  from: z.string().default(''),
+  name: z.string().default(''),
+  replyTo: z.string().default(''),
+  pace: z.int().default(MAILS_PER_MINUTE),
+  isTested: z.boolean().default(false),
+}) as z.ZodType<ServerSettings>
+
+export function serverFile({ path }: DeskFolder): JsonFile<ServerSettings> {
+  return new JsonFile(join(path, 'mail-server.json'), SERVER, { version: 1 })
+}
+
+/** What the clerk has written and agreed to. */
+export interface MailSettings {
+  readonly version: 1
+  readonly texts: Readonly<Partial<Record<Mailing, MailText>>>
+  /** The mailings about which the clerk has read a warning. */
+  readonly agreed: readonly Mailing[]
+}
+
+const TEXT = z.object({ subject: z.string(), text: z.string() })
+const SETTINGS = z.looseObject({
+  version: z.literal(1),
+  texts: z.partialRecord(z.enum(MAILINGS), TEXT).default({}),
+  agreed: z.array(z.enum(MAILINGS)).default([]),
+}) as z.ZodType<MailSettings>
+
+export function mailFile({ path }: ElectionFolder): JsonFile<MailSettings> {
+  return new JsonFile(join(path, 'mail.json'), SETTINGS, { version: 1 })
+}
+
+export function bookOf({ path }: ElectionFolder): MailBook {
+  return MailBook.at(join(path, 'mail.jsonl'))
+}
+
+/** The password of each running desk. */
+const passwords = new WeakMap<DeskFolder, string>()
+
+/** Returns the password that the clerk has typed since the desk was started; undefined if there was none. */
+export function knownPassword(folder: DeskFolder): string | undefined {
+  return passwords.get(folder)
+}
+
+export function rememberPassword(folder: DeskFolder, password: string): void {
+  passwords.set(folder, password)
+}
+
+export function forgetPassword(folder: DeskFolder): void {
+  passwords.delete(folder)
+}
+
+/** Says for the tasks of an election what was sent. */
+export async function mailsSent(folder: ElectionFolder): Promise<MailsSent> {
+  const record = await bookOf(folder).read()
+  const hasCodes = record.isDone('codes') && (await exists(await registerIn(folder.credentials)))
+  return {
+    hasReplacedLetters:
+      hasCodes &&
+      (await readRecipients(folder.credentials, record.addresses)).every(
+        ({ voter }) => record.stateOf('codes', voter).what === 'handed',
+      ),
+    isAnnounced: record.isDone('notice') || record.isDone('codes'),
+    isReminded: record.isDone('reminder') || record.isDone('absent'),
+    unreached: record.unreached,
+  }
+}

@@ -1,0 +1,172 @@
+/**
+ * The network of the desk, as its pages read it: certified answers, the last one if the network is silent now. The connection stays open while the desk runs.
+ */
+import { setTimeout as wait } from 'node:timers/promises'
+import type {
+  CertifiedElection,
+  CertifiedExchange,
+  CertifiedGenesis,
+  CertifiedGovernance,
+  CertifiedPoll,
+  Client,
+  Trust,
+  VoterStanding,
+} from '../../../client/index.ts'
+import { type Refusal, type Result, toHex } from '../../../core/base/index.ts'
+import type { ElectionSummary } from '../../../core/ledger/index.ts'
+import { genesisPeers, type NetworkOptions, openClient } from '../../office/network.ts'
+import { READING_FRESH_MS, READING_WAIT_MS, SILENT_WAIT_MS } from '../limits.ts'
+
+/** What was read of the network. */
+export interface Reading<T> {
+  /** Undefined if nothing was read yet, and also if it is certified that there is no such thing. */
+  readonly value?: T
+  /** When the value was read, in milliseconds since 1970. Undefined if nothing was read yet. */
+  readonly readAt?: number
+  /** Why there is no newer value. */
+  readonly problem?: Refusal
+}
+
+/** An election of the list, with the key of its administrator in hexadecimal. */
+export type Listed = ElectionSummary & { readonly administrator: string; readonly hasSafeguards: boolean }
+
+type Question<T> = (client: Client) => Promise<Result<T, Refusal>>
+type Entry = Reading<unknown> & {
+  readonly running?: Promise<void> | undefined
+  /** Whether the desk has changed the thing since. */
+  readonly isOutdated?: boolean
+}
+
+export class Town {
+  readonly trust: Trust
+  /** What the commands need to find the network. */
+  readonly options: NetworkOptions
+  readonly #peers: readonly string[]
+  readonly #entries = new Map<string, Entry>()
+  readonly #stop = new AbortController()
+  #connection: ReturnType<typeof openClient> | undefined
+  #answeredAt = 0
+  #isSilent = false
+
+  /** `genesis` is the path of the genesis file. Without `peers`, the validators of the genesis file are asked. */
+  constructor(trust: Trust, genesis: string, peers: readonly string[]) {
+    this.trust = trust
+    this.options = peers.length === 0 ? { genesis } : { genesis, peer: peers }
+    this.#peers = peers.length === 0 ? genesisPeers(trust.genesis) : peers
+  }
+
+  /** When the network answered last, in milliseconds since 1970, or 0 for never; undefined if it answers. */
+  get silentSince(): number | undefined {
+    return this.#isSilent ? this.#answeredAt : undefined
+  }
+
+  elections(): Promise<Reading<readonly Listed[]>> {
+    return this.#read('elections', async (client) => {
+      const all = await client.elections()
+      if (!all.ok) return all
+      const { elections, administrators, hasSafeguards } = all.value
+      const value = elections.map((one, i) => ({ ...one, administrator: administrators[i]!, hasSafeguards }))
+      return { ok: true, value }
+    })
+  }
+
+  election(uuid: string): Promise<Reading<CertifiedElection>> {
+    return this.#read(`election ${uuid}`, async (client) => {
+      const election = await client.election(uuid)
+      const isMissing = !election.ok && election.error.code === 'unknown-election'
+      return isMissing ? { ok: true, value: undefined } : election
+    })
+  }
+
+  /** The exchanges in which voters get credentials for an election; none if it has none. */
+  exchanges(election: CertifiedElection): Promise<Reading<readonly CertifiedExchange[]>> {
+    return this.#read(`exchanges ${election.record.draft.uuid}`, (client) => client.exchanges(election))
+  }
+
+  /** What is certified about a voter, by the public credential. */
+  voter(uuid: string, credential: Uint8Array): Promise<Reading<VoterStanding>> {
+    return this.#read(`voter ${uuid} ${toHex(credential)}`, (client) => client.voter(uuid, credential))
+  }
+
+  /** Several groups that vote on the same questions. */
+  poll(id: string): Promise<Reading<CertifiedPoll>> {
+    return this.#read(`poll ${id}`, (client) => client.poll(id))
+  }
+
+  /** Who holds which office. */
+  offices(): Promise<Reading<CertifiedGenesis>> {
+    return this.#read('offices', (client) => client.genesis())
+  }
+
+  /** What the validators have decided, such as the protocol version. */
+  governance(): Promise<Reading<CertifiedGovernance>> {
+    return this.#read('governance', (client) => client.governance())
+  }
+
+  /** Reads an election anew next time, because the desk has just changed it. */
+  forget(uuid: string): void {
+    for (const key of ['elections', `election ${uuid}`, `exchanges ${uuid}`]) {
+      const { value, readAt } = this.#entries.get(key) ?? {}
+      if (readAt !== undefined) this.#entries.set(key, { value, readAt, isOutdated: true })
+    }
+  }
+
+  async stop(): Promise<void> {
+    this.#stop.abort()
+    const connection = await this.#connection?.catch(() => undefined)
+    await connection?.close()
+  }
+
+  async #read<T>(key: string, question: Question<T | undefined>): Promise<Reading<T>> {
+    const { running, readAt = 0, ...before } = this.#entries.get(key) ?? {}
+    const isFresh = Date.now() - readAt < READING_FRESH_MS && before.isOutdated !== true
+    if (running === undefined && isFresh && before.problem === undefined)
+      return this.#entries.get(key) as Reading<T>
+    const begun = Date.now()
+    const patience = this.#isSilent ? SILENT_WAIT_MS : READING_WAIT_MS
+    const asked = running ?? this.#ask(key, question)
+    await Promise.race([asked, wait(patience, undefined, { ref: false })])
+    const now = this.#entries.get(key)
+    if (now?.running === undefined) return now as Reading<T>
+    this.#isSilent ||= this.#answeredAt < begun
+    const silent = { code: 'no-peer', detail: 'the network has not answered yet' }
+    return { ...(now as Reading<T>), problem: now.problem ?? silent }
+  }
+
+  #ask(key: string, question: Question<unknown>): Promise<void> {
+    const ask = async (): Promise<void> => {
+      const { running: _, ...before } = this.#entries.get(key) ?? {}
+      const answer = await this.#client()
+        .then(question)
+        .catch((error: unknown) => ({ ok: false as const, error: refusalOf(error) }))
+      this.#isSilent = !answer.ok && answer.error.code === 'no-peer'
+      if (!this.#isSilent) this.#answeredAt = Date.now()
+      this.#entries.set(
+        key,
+        answer.ok ? { value: answer.value, readAt: Date.now() } : { ...before, problem: answer.error },
+      )
+    }
+    const running = ask()
+    this.#entries.set(key, { ...this.#entries.get(key), running })
+    return running
+  }
+
+  async #client(): Promise<Client> {
+    this.#connection ??= openClient(this.trust, this.#peers, {
+      warn: () => {},
+      signal: () => this.#stop.signal,
+    })
+    const connection = this.#connection
+    return (
+      await connection.catch((error: unknown) => {
+        if (this.#connection === connection) this.#connection = undefined
+        throw error
+      })
+    ).client
+  }
+}
+
+function refusalOf(error: unknown): Refusal {
+  const code = error instanceof Error && 'code' in error ? String(error.code) : 'no-peer'
+  return { code, detail: error instanceof Error ? error.message : String(error) }
+}

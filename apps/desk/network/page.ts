@@ -1,0 +1,126 @@
+/** Finds the network of the desk at a web address or in a file, and compares it with the network id that the clerk has on paper. */
+
+import { parsePageAddress } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
+import { html } from '../../office/html.ts'
+import { readSite } from '../../office/site.ts'
+import { idText } from '../../office/text.ts'
+import type { Form } from '../forms.ts'
+import { actions, button, facts, field, fileForm } from '../frame/parts.ts'
+import { namesText } from '../names.ts'
+import type { Answer, Mistakes, Page, Screen, Visit } from '../page.ts'
+import { codeOf } from '../problem.ts'
+import { timeText } from '../times.ts'
+import { risksHtml } from './risks.ts'
+
+export const networkPage: Page = { path: 'network', needsNoNetwork: true, show, take }
+
+async function show(visit: Visit): Promise<Screen> {
+  return visit.town === undefined ? choosing(visit, {}) : chosen(visit)
+}
+
+function choosing({ texts }: Visit, mistakes: Mistakes, form?: Form): Screen {
+  const t = texts.network
+  const typed = (name: string): { readonly value: string } => ({ value: form?.text(name) ?? '' })
+  const more = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none' }
+  return {
+    title: t.title,
+    mistakes,
+    body: html`<p class="lead">${t.welcome}</p>
+${fileForm(
+  'network',
+  html`${field({ name: 'address', label: t.address, hint: t.addressHint, ...typed('address'), more: { ...more, inputmode: 'url' } }, mistakes)}
+<details${mistakes.genesis === undefined ? undefined : html` open`}><summary>${t.orFile}</summary>${field({ name: 'genesis', label: t.orFile, hint: t.orFileHint, type: 'file' }, mistakes)}</details>
+${field({ name: 'id', label: t.id, hint: t.idHint, lines: 2, ...typed('id'), more: { ...more, class: 'id' } }, mistakes)}
+${actions(button(t.find))}`,
+)}`,
+  }
+}
+
+async function chosen({ texts, town, folder, now }: Visit): Promise<Screen> {
+  const t = texts.network
+  const { trust, options } = town!
+  const [reading, risks] = await Promise.all([town!.offices(), risksHtml(texts, town!)])
+  const parties = reading.value?.next ?? trust.genesis
+  const names = (all: readonly { readonly name: string }[]): string => {
+    const own = all.map(({ name }) => name)
+    return namesText(texts, own)
+  }
+  return {
+    title: t.title,
+    body: html`${reading.value && reading.problem === undefined ? html`<p>${t.reachable(timeText(texts, reading.value.time, now))}</p>` : undefined}
+${risks}
+${facts([
+  [t.name, trust.genesis.network],
+  [t.validators, names(parties.validators)],
+  [t.administrators, names(parties.administrators)],
+  [t.registrars, names(parties.registrars)],
+  [
+    t.peers,
+    options.peer === undefined ? t.peersOfGenesis : html`<bdi dir="ltr">${options.peer.join(', ')}</bdi>`,
+  ],
+  [t.idName, html`<span class="exact id">${idText(trust.networkId)}</span>`],
+])}
+<p class="quiet">${t.otherStory}</p>
+<details><summary>${texts.details}</summary><p>${texts.folder} <bdi dir="ltr" class="exact">${folder.path}</bdi></p></details>`,
+  }
+}
+
+async function take(visit: Visit, form: Form): Promise<Answer> {
+  if (visit.town !== undefined) return { goTo: 'network' }
+  const { texts, folder } = visit
+  const t = texts.network
+  const wrong = (mistakes: Mistakes): Screen => choosing(visit, mistakes, form)
+  const file = await form.file('genesis')
+  const address = form.text('address')
+  const typed = form
+    .text('id')
+    .toLowerCase()
+    .replace(/[^0-9a-z]/g, '')
+  const empty = {
+    ...(file === undefined && address === '' && { address: t.nothingChosen }),
+    ...(typed === '' && { id: t.noId }),
+  }
+  if (Object.keys(empty).length > 0) return wrong(empty)
+  if (!/^[0-9a-f]{64}$/.test(typed)) return wrong({ id: t.idLength(typed.length) })
+  const found = await find(file?.bytes, address)
+  if ('code' in found) return wrong({ address: t.siteErrors[found.code] ?? texts.errors.unknown })
+  const place = file === undefined ? 'address' : 'genesis'
+  if (!parseGenesis(found.genesis).ok) return wrong({ [place]: t.genesisInvalid })
+  const id = toHex(networkIdOf(found.genesis))
+  const group = Array.from({ length: 16 }, (_, i) => 4 * i).findIndex(
+    (at) => id.slice(at, at + 4) !== typed.slice(at, at + 4),
+  )
+  if (group !== -1) return wrong({ id: t.otherNetwork(group + 1) })
+  const { genesis, ...settings } = found
+  await folder.setNetwork(genesis, settings)
+  return { goTo: 'keys' }
+}
+
+interface Found {
+  readonly genesis: Uint8Array
+  readonly peers: string[]
+  readonly page: string[]
+  readonly contact?: string
+}
+
+/** Reads the network from a file, or from a site. With both, the site's address only says where the network answers. */
+async function find(
+  file: Uint8Array | undefined,
+  address: string,
+): Promise<Found | { readonly code: string }> {
+  if (address === '') return { genesis: file!, peers: [], page: [] }
+  try {
+    const { genesis, peers, address: page, office } = await readSite(address, new AbortController().signal)
+    const contact = [office?.name, office?.telephone, office?.email].filter((one) => one !== undefined)
+    return {
+      genesis: file ?? genesis,
+      peers: [...peers],
+      page: parsePageAddress(page).ok ? [page] : [],
+      ...(contact.length > 0 && { contact: contact.join(', ') }),
+    }
+  } catch (error) {
+    return { code: codeOf(error) ?? 'unknown' }
+  }
+}

@@ -1,0 +1,74 @@
+/** What a page of the desk is. `pages.ts` lists them; the server calls them, and `frame/` draws what they return. */
+import type { Html } from '../office/html.ts'
+import type { DeskFolder } from './folder/folder.ts'
+import type { Form } from './forms.ts'
+import type { Town } from './network/network-cache.ts'
+import type { Texts } from './texts/en.ts'
+import type { Work } from './work.ts'
+
+/** What a page can use. */
+export interface Visit {
+  readonly texts: Texts
+  readonly folder: DeskFolder
+  /** The network of this desk; undefined until the clerk has chosen it. */
+  readonly town: Town | undefined
+  readonly work: Work
+  /** The address of all pages, such as `http://127.0.0.1:4711/Xm3q/`. */
+  readonly address: string
+  /** The parameters of the address. */
+  readonly query: Readonly<Record<string, string | undefined>>
+  /** Milliseconds since 1970. */
+  readonly now: number
+  /** Closes the desk after the answer to this visit. */
+  readonly close: () => void
+}
+
+/** A page to show. */
+export interface Screen {
+  /** The title of the document, and the heading. */
+  readonly title: string
+  readonly body: Html
+  /** What went wrong in a form that was sent, by the names of its fields. */
+  readonly mistakes?: Mistakes
+  /** The page before, for a link at the top: address and name. */
+  readonly back?: readonly [string, string]
+  /** Whether the page is about work that goes on, so that it must be loaded again. */
+  readonly isWaiting?: boolean
+}
+
+/** What is wrong with a form: a sentence for each field. `''` stands for the form as a whole. */
+export type Mistakes = Readonly<Record<string, string>>
+
+/** A file that the browser shows or saves. */
+export interface Download {
+  readonly content: Uint8Array | string | AsyncIterable<Uint8Array>
+  readonly type: string
+  /** The name under which the browser saves it; undefined to show it. */
+  readonly saveAs?: string
+  /** A content security policy of its own. */
+  readonly policy?: string
+}
+
+/** The page to which the browser goes on. */
+export interface Onward {
+  readonly goTo: string
+}
+
+export type Answer = Screen | Onward | Download
+
+export interface Page {
+  /** The last part of its address; for files below a page, such as `vote/drafts.json`, the last two. */
+  readonly path: string
+  /** Whether it can be used before the desk has a network. */
+  readonly needsNoNetwork?: boolean
+  /** Shows the page. This changes nothing. */
+  readonly show: (visit: Visit) => Promise<Answer>
+  /** Takes a form. If all is well, the browser goes on to a page, so that loading it again repeats nothing. */
+  readonly take?: (visit: Visit, form: Form) => Promise<Answer>
+}
+
+/** Returns the address of a page, relative to the other ones. */
+export function linkTo(path: string, query: Readonly<Record<string, string | number>> = {}): string {
+  const parameters = new URLSearchParams(Object.entries(query).map(([name, value]) => [name, String(value)]))
+  return parameters.size === 0 ? path : `${path}?${parameters}`
+}

@@ -1,0 +1,75 @@
+/** The list of who has voted, in the folder of an election: `who-voted.xlsx` with the names, and `attendance.json` with the reason and the date of its destruction. */
+import { rename, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import * as z from 'zod'
+import { exists } from '../../../node/home/home.ts'
+import { deletePrivate } from '../../office/voters/forget.ts'
+import { ElectionFolder, electionsIn } from '../folder/election.ts'
+import type { DeskFolder } from '../folder/folder.ts'
+import { JsonFile } from '../folder/json-file.ts'
+
+/** The content of `attendance.json`. It has no names, and stays when the list is deleted. */
+export interface Attendance {
+  readonly version: 1
+  /** Why there is a list: the law or rule that asks for it. */
+  readonly reason: string
+  /** The day on which the list must be deleted, such as `2027-06-14`. Empty before the first list. */
+  readonly until: string
+  /** When the clerk deleted the list, in milliseconds since 1970. */
+  readonly deletedAt?: number | undefined
+}
+
+const SCHEMA = z.looseObject({
+  version: z.literal(1),
+  reason: z.string().default(''),
+  until: z.string().default(''),
+  deletedAt: z.int().optional(),
+}) as z.ZodType<Attendance>
+
+type Folder = Pick<ElectionFolder, 'path'>
+
+export function attendanceFile({ path }: Folder): JsonFile<Attendance> {
+  return new JsonFile(join(path, 'attendance.json'), SCHEMA, { version: 1 })
+}
+
+/** The path of the list, which may not exist. */
+export function attendancePath({ path }: Folder): string {
+  return join(path, 'who-voted.xlsx')
+}
+
+/** Returns the day on which the list must be deleted; undefined if there is no list. */
+export async function attendanceUntil(folder: Folder): Promise<string | undefined> {
+  if (!(await exists(attendancePath(folder)))) return undefined
+  return (await attendanceFile(folder).read()).until
+}
+
+/** Makes the list with `write`, which gets the path of a new file. A part of a list never gets its name. */
+export async function makeAttendance(
+  folder: Folder,
+  about: Pick<Attendance, 'reason' | 'until'>,
+  write: (path: string) => Promise<unknown>,
+): Promise<void> {
+  // A list without its date would stay for ever.
+  await attendanceFile(folder).change((before) => ({ ...before, ...about, deletedAt: undefined }))
+  const draft = join(folder.path, 'who-voted.new.xlsx')
+  await rm(draft, { force: true })
+  await write(draft)
+  await rename(draft, attendancePath(folder))
+}
+
+export async function deleteAttendance(folder: Folder, now: number): Promise<void> {
+  await deletePrivate([attendancePath(folder)])
+  await attendanceFile(folder).change((before) => ({ ...before, deletedAt: now }))
+}
+
+/** Whether the day has come on which a list must be deleted. */
+export function isDue(until: string, now: number): boolean {
+  return now >= Date.parse(until)
+}
+
+/** Returns the elections whose lists must be deleted now. */
+export async function dueLists(desk: DeskFolder, now: number): Promise<readonly string[]> {
+  const uuids = await electionsIn(desk)
+  const days = await Promise.all(uuids.map((uuid) => attendanceUntil(new ElectionFolder(desk, uuid))))
+  return uuids.filter((_, i) => days[i] !== undefined && isDue(days[i], now))
+}

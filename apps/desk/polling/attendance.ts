@@ -1,0 +1,173 @@
+/**
+ * The list of who has voted, for elections whose law asks for one. It is off by default, and only a registrar can make it, with a reason and a date of its destruction. The
+ * desk reminds of this date.
+ */
+
+import { foreign, type Html, html, pageHead } from '../../office/html.ts'
+import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
+import { readList } from '../../office/reading/read.ts'
+import { BASE_STYLE } from '../../office/report/style.ts'
+import { writeAttendance } from '../../office/voters/attendance.ts'
+import { LANGUAGES } from '../../pages/index.ts'
+import { contestDay } from '../afterwards/journal.ts'
+import { shown } from '../elections/shown.ts'
+import { type ElectionVisit, visitElection } from '../elections/situation.ts'
+import { unknownElection } from '../elections/tasks-page.ts'
+import type { Form } from '../forms.ts'
+import { actions, button, facts, field, form, hidden, passphraseField } from '../frame/parts.ts'
+import { workReport } from '../frame/working.ts'
+import { isPassphrase } from '../keys/offices.ts'
+import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { CLOSED, isRegistrar } from '../tasks/task.ts'
+import { dateText, dayText } from '../times.ts'
+import {
+  attendanceFile,
+  attendanceUntil,
+  deleteAttendance,
+  isDue,
+  makeAttendance,
+} from './attendance-file.ts'
+import { registerOf } from './people.ts'
+
+export const attendancePage: Page = {
+  path: 'attendance',
+  show: shown('attendance', screenOf),
+  take,
+}
+
+/** The list as a spreadsheet, or with `print` as a page for the printer. */
+export const attendanceFilePage: Page = {
+  path: 'attendance-file',
+  show: async (visit) => {
+    const { query, folder: desk } = visit
+    const election = await visitElection(visit, query.election ?? '')
+    if (election === undefined || (await attendanceUntil(election.folder)) === undefined)
+      return unknownElection(visit)
+    const content = await desk.read(VOTERS_BYTES_MAX, 'elections', election.uuid, 'who-voted.xlsx')
+    if (query.print === undefined)
+      return {
+        content,
+        type: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+        saveAs: 'who-voted.xlsx',
+      }
+    return {
+      content: await printed(visit, election, content),
+      type: 'text/html; charset=utf-8',
+      policy: "default-src 'none'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'none'",
+    }
+  },
+}
+
+const PRINT_STYLE = `${BASE_STYLE}@page { margin: 18mm 16mm }
+h1 { font-size: 16pt } table { width: 100%; border-collapse: collapse }
+th, td { text-align: start; padding: .3em .7em .3em 0; border-bottom: .5pt solid #999; overflow-wrap: anywhere }
+thead th { border-bottom: 1pt solid #111 } tr { break-inside: avoid }
+`
+
+async function printed({ texts }: Visit, { name, folder }: ElectionVisit, list: Uint8Array): Promise<string> {
+  const t = texts.attendance
+  const read = readList(list)
+  const [heading, ...rows] = read.ok ? (read.value.sheets[0]?.rows ?? []) : []
+  const { reason, until } = await attendanceFile(folder).read()
+  const width = heading?.cells.length ?? 0
+  return html`${pageHead({ language: texts.tag, direction: LANGUAGES[texts.tag].direction, title: t.title, style: PRINT_STYLE })}
+<body><main><h1>${t.title}: ${foreign(name)}</h1><p>${t.reason}: ${foreign(reason)}</p><p><strong>${t.deleteOn(dayText(texts, until))}</strong></p>
+<table><thead><tr>${heading?.cells.map((cell) => html`<th scope="col">${cell}</th>`)}</tr></thead>
+<tbody>${rows.map(
+    ({ cells }) =>
+      html`<tr>${Array.from({ length: width }, (_, i) => html`<td>${foreign(cells[i] ?? '')}</td>`)}</tr>
+`,
+  )}</tbody></table></main></body></html>
+`.text
+}
+
+async function screenOf(
+  visit: Visit,
+  election: ElectionVisit,
+  mistakes: Mistakes = {},
+  sent?: Form,
+): Promise<Screen> {
+  const { texts } = visit
+  const { uuid, folder, situation } = election
+  const t = texts.attendance
+  const common = {
+    title: t.title,
+    back: [linkTo('election', { election: uuid }), texts.draft.toTasks] as const,
+    mistakes,
+  }
+  const report = workReport(visit, linkTo('attendance', { election: uuid }))
+  const until = await attendanceUntil(folder)
+  if (until !== undefined)
+    return { ...common, body: html`${report}${await madeHtml(visit, election, until)}` }
+  const record = situation.election?.record
+  if (record === undefined || !CLOSED.includes(record.phase))
+    return { ...common, body: html`<p class="panel">${t.notYet}</p>` }
+  const { deletedAt } = await attendanceFile(folder).read()
+  const gone = deletedAt === undefined ? undefined : html`<p>${t.deletedOn(dateText(texts, deletedAt))}</p>`
+  if (!isRegistrar(situation) || (await registerOf(election)) === undefined)
+    return { ...common, body: html`${gone}<p class="panel">${t.noRegister}</p>` }
+  return {
+    ...common,
+    body: html`${report}${gone}<p>${t.story}</p><p class="panel">${t.danger}</p>
+${form(
+  'attendance',
+  html`${hidden('election', uuid)}
+${field({ name: 'reason', label: t.reasonField, hint: t.reasonHint, value: sent?.text('reason') ?? '' }, mistakes)}
+${field({ name: 'until', label: t.untilField, hint: t.untilHint, type: 'date', value: sent?.text('until') ?? contestDay({ version: 1, destroyed: {} }, record) }, mistakes)}
+${passphraseField(texts, 'registrar', mistakes)}
+${actions(button(t.make, 'make'))}`,
+)}`,
+  }
+}
+
+async function madeHtml(
+  { texts, now }: Visit,
+  { uuid, folder }: ElectionVisit,
+  until: string,
+): Promise<Html> {
+  const t = texts.attendance
+  const { reason } = await attendanceFile(folder).read()
+  const day = dayText(texts, until)
+  return html`${isDue(until, now) ? html`<p class="nag">${t.isDue}</p>` : undefined}
+${facts([
+  [t.reason, foreign(reason)],
+  [t.until, day],
+])}
+<p><a class="button secondary" href="${linkTo('attendance-file', { election: uuid, print: 1 })}" target="_blank" rel="noopener">${t.print}</a>
+<a class="button secondary" href="${linkTo('attendance-file', { election: uuid })}">${t.save}</a></p>
+<p>${t.copies}</p>
+${form('attendance', html`${hidden('election', uuid)}${actions(button(t.destroy, 'destroy', isDue(until, now) ? undefined : 'secondary'))}`)}`
+}
+
+async function take(visit: Visit, sent: Form): Promise<Answer> {
+  const { texts, folder: desk, town, work, now } = visit
+  const election = await visitElection(visit, sent.text('election'))
+  if (election === undefined) return unknownElection(visit)
+  const { uuid, folder, situation } = election
+  const t = texts.attendance
+  const place = linkTo('attendance', { election: uuid })
+  const isThere = (await attendanceUntil(folder)) !== undefined
+  if (sent.text('does') === 'destroy') {
+    if (isThere) await deleteAttendance(folder, now)
+    return { goTo: place }
+  }
+  const register = await registerOf(election)
+  const phase = situation.election?.record.phase
+  const mayMake = phase !== undefined && CLOSED.includes(phase) && isRegistrar(situation)
+  if (isThere || register === undefined || !mayMake) return { goTo: place }
+  const [reason, until] = [sent.text('reason'), sent.text('until')]
+  const mistakes = {
+    ...(reason === '' && { reason: t.noReason }),
+    ...((!/^\d{4}-\d\d-\d\d$/.test(until) || !(Date.parse(until) > now)) && { until: t.noDay }),
+    ...(!(await isPassphrase(desk, 'registrar', sent.exact('passphrase'))) && {
+      passphrase: texts.errors['passphrase-wrong']!,
+    }),
+  } as Mistakes
+  if (Object.keys(mistakes).length > 0) return screenOf(visit, election, mistakes, sent)
+  await work.begin(place, (person) =>
+    makeAttendance(folder, { reason, until }, (out) =>
+      writeAttendance(uuid, { ...town!.options, register, out }, person, t.table),
+    ),
+  )
+  return { goTo: place }
+}

@@ -1,0 +1,92 @@
+/**
+ * Decides whether this desk knows whose credential a strike names. It does if its own register has the credential under
+ * this name, or if it has scanned the voter's telephone code itself. A code in another registrar's file proves nothing,
+ * because the maker of the credentials can make codes for all of them.
+ */
+import { toHex } from '../../../core/base/index.ts'
+import { foreign, type Html, html } from '../../office/html.ts'
+import type { Person } from '../../office/voters/directory.ts'
+import { nameKey } from '../../office/voters/names.ts'
+import { readPaperCode } from '../../office/voters/paper-codes.ts'
+import type { Texts } from '../texts/en.ts'
+import type { KnownVoter } from './search.ts'
+
+/** Returns the voters whose names are only the word of another registrar. */
+export function uncheckedAmong(
+  voters: readonly KnownVoter[],
+  people: readonly KnownVoter[] = [],
+): readonly KnownVoter[] {
+  const own = new Map(people.map((person) => [person.credential, person]))
+  return voters.filter(({ name, about, credential, code, source }) => {
+    const known = own.get(credential)
+    const isScanned = code !== undefined && source === undefined
+    return !isScanned && (known?.name !== name || known.about !== about)
+  })
+}
+
+/** Finds the voter whose credential a code gives up. Any voter can hand in a ticket as a credential, so none counts. */
+export function ownerOfCode(people: readonly KnownVoter[], credential: string): KnownVoter | undefined {
+  return people.find((one) => one.credential === credential && !one.isTicket)
+}
+
+/** Maximum number of names that are shown of a file. */
+export const NAMES_SHOWN = 8
+
+/**
+ * Checks the lines of another registrar's file. The voters get this desk's own names where it has them.
+ * Verifying blocks the desk, so it reads one code of a credential, and stops after some contradictions.
+ */
+export function checkLines(
+  texts: Texts,
+  uuid: string,
+  lines: readonly KnownVoter[],
+  people: readonly (KnownVoter & Person)[] = [],
+  absent: readonly Person[] = [],
+): { readonly voters: readonly KnownVoter[]; readonly contradicting: readonly string[] } {
+  const own = new Map(people.map((person) => [person.credential, person]))
+  const names = new Set(people.map(({ name }) => nameKey(name)))
+  const marks = new Set([...people, ...absent].flatMap(marksOf))
+  const voters: KnownVoter[] = []
+  const contradicting: string[] = []
+  const withCode = new Set<string>()
+  for (const line of lines) {
+    if (contradicting.length === NAMES_SHOWN) break
+    const { name, about, credential, code } = line
+    const known = own.get(credential)
+    if (code !== undefined) {
+      if (withCode.has(credential)) continue
+      withCode.add(credential)
+      const read = readPaperCode(code, { uuid, station: about })
+      if (read !== undefined && 'credential' in read && toHex(read.credential) === credential)
+        voters.push(
+          ownerOfCode(known ? [known] : [], credential) ?? {
+            ...line,
+            name: texts.paperCodes.voter(credential.slice(0, 8)),
+          },
+        )
+      else contradicting.push(name)
+    } else if (known === undefined ? names.has(nameKey(name)) : nameKey(known.name) !== nameKey(name))
+      contradicting.push(name)
+    else if (known !== undefined && meansNamesake(line, known, marks)) contradicting.push(name)
+    else voters.push(known ?? line)
+  }
+  return { voters, contradicting }
+}
+
+/** Returns a key for the name with the number, and one for the name with the address. */
+function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
+  return [id, email].filter((cell) => cell !== '').map((cell) => `${nameKey(name)}\n${nameKey(cell)}`)
+}
+
+/** Whether a line has the number or address of another person of the holder's name, and none of the holder. */
+function meansNamesake({ name, about }: KnownVoter, holder: Person, marks: ReadonlySet<string>): boolean {
+  const told = about.split(', ').flatMap((id) => marksOf({ name, id }))
+  return told.some((mark) => marks.has(mark)) && !marksOf(holder).some((mark) => told.includes(mark))
+}
+
+/** Shows a voter's name, and says if this desk could not check it. */
+export function nameHtml(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
+  const label = code === undefined ? undefined : `${texts.paper.station} `
+  const mark = isUnchecked ? html` <strong>${texts.paper.unchecked}</strong>` : undefined
+  return html`${foreign(name)} <span class="quiet">${label}${foreign(about)}</span>${mark}`
+}

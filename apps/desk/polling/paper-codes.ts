@@ -1,0 +1,118 @@
+/**
+ * Ticks off voters who give up their credential with a code on their telephone (`core/election/paper-code.ts`). A scanner
+ * types the code into the field, one voter after the other.
+ *
+ * A voter can make a code for every station, and a tick reaches the network only with the later strike. So codes are
+ * safe only if one desk hands out all paper ballots. The desk cannot check that, so it asks the clerk. It also cannot
+ * compare a name with a code whose owner it does not know, so it takes only the kind that came first.
+ */
+import { toHex } from '../../../core/base/index.ts'
+import { foreign, type Html, html } from '../../office/html.ts'
+import { readPaperCode } from '../../office/voters/paper-codes.ts'
+import { shown } from '../elections/shown.ts'
+import { type ElectionVisit, visitElection } from '../elections/situation.ts'
+import { unknownElection } from '../elections/tasks-page.ts'
+import type { Form } from '../forms.ts'
+import { actions, button, choices, field, form, hidden } from '../frame/parts.ts'
+import { type Answer, linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
+import { ownerOfCode } from './checked.ts'
+import { type PaperFile, paperFileOf, ticked } from './paper-file.ts'
+import { paperPeopleOf } from './people.ts'
+import type { KnownVoter } from './search.ts'
+import { isStrikeable } from './strike.ts'
+
+export const paperCodesPage: Page = {
+  path: 'paper-codes',
+  show: shown('paper-codes', (visit, election) => screenOf(visit, election)),
+  take,
+}
+
+/** Leads to this page from that of all voters on paper. */
+export function paperCodesLink({ texts }: Visit, uuid: string): Html {
+  return html`<p><a href="${linkTo('paper-codes', { election: uuid })}">${texts.paperCodes.title}</a></p>`
+}
+
+/** Whether a voter was ticked off by a code whose owner is not among `people`. Any name could then be that voter's. */
+export function hasNamelessCodes({ waiting, sent }: PaperFile, people: readonly KnownVoter[]): boolean {
+  return [...waiting, ...sent].some(
+    ({ code, credential }) => code !== undefined && ownerOfCode(people, credential) === undefined,
+  )
+}
+
+function hasNames({ waiting, sent, unclear }: PaperFile): boolean {
+  return unclear.length > 0 || [...waiting, ...sent].some(({ code }) => code === undefined)
+}
+
+async function screenOf(
+  visit: Visit,
+  { uuid, folder, situation }: ElectionVisit,
+  mistakes: Mistakes = {},
+  { station = '', only = '' } = visit.query,
+): Promise<Answer> {
+  const t = visit.texts.paperCodes
+  const back = linkTo('paper', { election: uuid })
+  if (!isStrikeable(situation)) return { goTo: back }
+  const { waiting } = await paperFileOf(folder).read()
+  const last = visit.query.taken === undefined ? undefined : waiting.at(-1)
+  const weight = last && /^\d+$/.exec(visit.query.weight ?? '')?.[0]
+  const options = [
+    { value: 'yes', text: t.only },
+    { value: 'no', text: t.notOnly },
+  ]
+  return {
+    title: t.title,
+    back: [back, visit.texts.paper.title],
+    mistakes,
+    body: html`${last && html`<p class="panel" role="status">${t.taken} ${foreign(last.name)}</p>`}
+${weight && html`<p class="panel" role="status">${t.weight(weight)}</p>`}
+<p>${t.story}</p>
+<p class="panel">${t.oneDesk}</p>
+${form(
+  'paper-codes',
+  html`${hidden('election', uuid)}${choices({ name: 'only', legend: t.onlyQuestion, value: only, options }, mistakes)}
+${field({ name: 'station', label: t.station, hint: t.stationHint, value: station }, mistakes)}
+${field({ name: 'code', label: t.code, hint: t.codeHint, more: { autocomplete: 'off', spellcheck: 'false' } }, mistakes)}
+${actions(button(t.take))}`,
+)}
+<p>${t.ballotThen}</p>`,
+  }
+}
+
+async function take(visit: Visit, sent: Form): Promise<Answer> {
+  const election = await visitElection(visit, sent.text('election'))
+  if (election === undefined) return unknownElection(visit)
+  const { uuid, folder, situation } = election
+  const t = visit.texts.paperCodes
+  const station = sent.text('station').trim()
+  const only = sent.text('only')
+  const refuse = (mistakes: Mistakes): Promise<Answer> =>
+    screenOf(visit, election, mistakes, { station, only })
+  if (!isStrikeable(situation)) return { goTo: linkTo('paper', { election: uuid }) }
+  if (only !== 'yes') return refuse({ only: only === 'no' ? t.noCodes : visit.texts.paper.noAnswer })
+  if (station === '') return refuse({ station: t.noStation })
+  const read = readPaperCode(sent.text('code'), { uuid, station })
+  if (read === undefined) return refuse({ code: t.noCode })
+  if ('fault' in read) return refuse({ code: t.wrong })
+  // Anybody can make a code for a credential that is on no roll.
+  const { value, problem } = await visit.town!.voter(uuid, read.credential)
+  if (value === undefined || problem !== undefined) return refuse({ code: visit.texts.errors['no-peer']! })
+  if (!value.isOnRoll) return refuse({ code: t.notOnRoll })
+  if (value.isStruckOff) return refuse({ code: t.again })
+  const credential = toHex(read.credential)
+  const known = ownerOfCode((await paperPeopleOf(election)) ?? [], credential)
+  // A code may have any amount of white space, which could make the file for the other registrars unreadable.
+  const code = sent.text('code').replace(/\s+/g, '')
+  const voter = known ?? { name: t.voter(credential.slice(0, 8)), about: station, credential, code }
+  const hasTickets = situation.election!.record.tickets !== undefined
+  let fault: string | undefined
+  // The checks are part of the change, because another window can take the same voter at the same moment.
+  await paperFileOf(folder).change((file) => {
+    if ([...file.waiting, ...file.sent].some((one) => one.credential === credential)) fault = t.again
+    else if (known === undefined && (hasTickets || hasNames(file))) fault = t.afterNames
+    return fault === undefined ? ticked(file, [voter]) : file
+  })
+  if (fault !== undefined) return refuse({ code: fault })
+  // A voter can show the code of a voter with fewer votes, so the paper ballot must have the weight of the code.
+  const weight = situation.election!.record.roll?.isWeighted ? { weight: `${value.weight}` } : {}
+  return { goTo: `${linkTo('paper-codes', { election: uuid, station, only, taken: '1', ...weight })}#code` }
+}

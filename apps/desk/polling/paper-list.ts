@@ -1,0 +1,144 @@
+/** Ticks off a whole list of the polling station: shows first whom the desk has found among the voters, and which names are not clear. */
+import { utf8 } from '../../../core/base/index.ts'
+import { foreign, type Html, html } from '../../office/html.ts'
+import { labelOf } from '../../office/voters/compare.ts'
+import { type Doubt, matchPaperList } from '../../office/voters/paper-list.ts'
+import type { VoterList } from '../../office/voters/voter-list.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { versionOf } from '../folder/json-file.ts'
+import type { Form } from '../forms.ts'
+import { actions, button, facts, field, fileForm, form, hidden } from '../frame/parts.ts'
+import { linkTo, type Mistakes, type Screen, type Visit } from '../page.ts'
+import { optionsForm, optionsFrom } from '../voters/choices.ts'
+import { storeList, viewList } from '../voters/list.ts'
+import { refused } from '../voters/page.ts'
+import { type PaperFile, paperFileOf, ticked, tickedIn } from './paper-file.ts'
+import type { DeskElectorate } from './people.ts'
+import type { RegisteredVoter } from './search.ts'
+
+/** What the lines of a list mean. */
+interface Matches {
+  /** Each voter once. */
+  readonly voters: readonly RegisteredVoter[]
+  /** The lines that do not clearly mean one voter. `name` includes the number or address. */
+  readonly unclear: readonly { readonly name: string; readonly doubt: Doubt }[]
+}
+
+function matchesOf(electorate: DeskElectorate, list: VoterList | undefined): Matches {
+  const voters = new Set<RegisteredVoter>()
+  const unclear: Matches['unclear'][number][] = []
+  for (const row of list === undefined ? [] : matchPaperList(list, electorate)) {
+    // The preview shows only some names, so a number alone does not decide here.
+    if ('voter' in row && !row.isRenamed) voters.add(row.voter)
+    else unclear.push({ name: labelOf(row.written), doubt: 'doubt' in row ? row.doubt : 'unknown' })
+  }
+  return { voters: [...voters], unclear }
+}
+
+function doubtText({ paper: t }: Visit['texts'], { name, doubt }: Matches['unclear'][number]): string {
+  const texts = {
+    unknown: t.noPerson,
+    several: t.severalPeople,
+    differs: t.otherDetails,
+    absent: t.absentPerson,
+    note: t.likeHeading,
+  }
+  return texts[doubt](name)
+}
+
+/** The form that brings a list. */
+export function bringHtml({ texts }: Visit, uuid: string, mistakes: Mistakes): Html {
+  const t = texts.paper
+  return html`<details${mistakes.list === undefined ? undefined : html` open`}><summary>${t.byList}</summary><p>${t.listStory}</p>
+${fileForm(
+  'paper',
+  html`${hidden('election', uuid)}
+${field({ name: 'list', label: texts.voters.file, hint: texts.voters.fileHint, type: 'file', more: { accept: '.xlsx,.ods,.csv,.tsv,.txt' } }, mistakes)}
+${field({ name: 'pasted', label: texts.voters.pasted, hint: texts.voters.pastedHint, lines: 4 }, mistakes)}
+${actions(button(texts.continue, 'bring', 'secondary'))}`,
+)}</details>`
+}
+
+/** Names that the preview shows of each kind. */
+const NAMES_SHOWN = 12
+
+/** The page about a list that is not accepted yet. */
+export async function previewScreen(
+  { texts }: Visit,
+  { uuid, folder }: ElectionVisit,
+  electorate: DeskElectorate,
+  paper: PaperFile,
+): Promise<Screen> {
+  const { offered } = paper
+  const t = texts.paper
+  const view = await viewList(folder, offered!)
+  const isTicked = tickedIn(paper)
+  const { voters, unclear } = matchesOf(electorate, view.list.ok ? view.list.value : undefined)
+  const added = voters.filter((voter) => !isTicked(voter))
+  const some = (all: readonly Html[]): Html =>
+    html`${all.length}${all.slice(0, NAMES_SHOWN).map((one) => html`<br>${one}`)}${all.length > NAMES_SHOWN ? html`<br>…` : undefined}`
+  const found = html`${facts([
+    [
+      t.matched,
+      some(
+        added.map(({ name, about }) => html`${foreign(name)} <span class="quiet">${foreign(about)}</span>`),
+      ),
+    ],
+    ...(added.length === voters.length ? [] : [[t.alreadyTicked, voters.length - added.length] as const]),
+    ...(unclear.length === 0
+      ? []
+      : [[t.unclear, some(unclear.map((one) => html`${doubtText(texts, one)}`))] as const]),
+  ])}
+${unclear.length === 0 ? undefined : html`<p class="panel">${t.unclearStory}</p>`}
+${form('paper', html`${hidden('election', uuid)}${hidden('seen', versionOf(offered))}${actions(button(added.length === 0 ? texts.continue : t.take(added.length), 'take'))}`)}`
+  return {
+    title: t.listTitle,
+    back: [linkTo('election', { election: uuid }), texts.draft.toTasks],
+    body: html`${view.list.ok ? found : refused({ texts } as Visit, view)}
+${optionsForm(texts, uuid, view, offered!.options, !view.list.ok, 'paper')}
+${form('paper', html`${hidden('election', uuid)}${button(texts.voters.other, 'discard', 'plain')}`)}`,
+  }
+}
+
+/** Takes the forms about a list. Returns what is wrong with them. */
+export async function takeList(
+  { texts }: Visit,
+  { folder }: ElectionVisit,
+  electorate: DeskElectorate,
+  sent: Form,
+): Promise<Mistakes> {
+  const paper = paperFileOf(folder)
+  const { offered } = await paper.read()
+  const offer = (next: PaperFile['offered']): Promise<unknown> =>
+    paper.change((before) => ({ ...before, offered: next }))
+  switch (sent.text('does')) {
+    case 'bring': {
+      const file = await sent.file('list')
+      const pasted = sent.text('pasted')
+      if (file === undefined && pasted === '') return { list: texts.voters.nothing }
+      const name = await storeList(folder, file?.name ?? '', file?.bytes ?? utf8(pasted), 'paper')
+      await offer({ file: name, options: {} })
+      break
+    }
+    case 'read':
+      if (offered !== undefined) await offer({ ...offered, options: optionsFrom(sent) })
+      break
+    case 'discard':
+      await offer(undefined)
+      break
+    case 'take': {
+      // If another window has changed the list meanwhile, the clerk sees it again.
+      if (offered === undefined || versionOf(offered) !== sent.text('seen')) break
+      const { list } = await viewList(folder, offered)
+      if (!list.ok) break
+      const { voters, unclear } = matchesOf(electorate, list.value)
+      const names = unclear.map(({ name }) => name)
+      await paper.change((before) => ({
+        ...ticked(before, voters),
+        unclear: [...new Set([...before.unclear, ...names])],
+        offered: undefined,
+      }))
+    }
+  }
+  return {}
+}

@@ -1,0 +1,106 @@
+/** The voters as this desk knows them: the register says who has which public credential, and the list of voters tells people of one name apart. */
+import { join } from 'node:path'
+import { toHex } from '../../../core/base/index.ts'
+import { readInput } from '../../office/files.ts'
+import { lastRead } from '../../office/last-read.ts'
+import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
+import { registersIn } from '../../office/voters/forget.ts'
+import { enrolledBeside, missingBeside } from '../../office/voters/missing.ts'
+import { type Electorate, electorateOf, electorateWithMissing } from '../../office/voters/paper-list.ts'
+import { readRegister } from '../../office/voters/register.ts'
+import { readVoterList, type Voter } from '../../office/voters/voter-list.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { countedIn, registerPath } from '../enrolment/counted.ts'
+import { acceptedRegisters } from '../enrolment/registers.ts'
+import { keptRegister } from '../voters/kept-register.ts'
+import { aboutOf, type RegisteredVoter } from './search.ts'
+
+/** The people of this desk's registers, and the other voters of its list. */
+export type DeskElectorate = Electorate<RegisteredVoter>
+
+/** The people of the election that was last asked for. The register never changes, but it can be deleted. */
+const last = lastRead<DeskElectorate>()
+
+/** Returns the path of the register. Undefined if it is at another desk or deleted, or if the registrars have accepted another list than the one from here. */
+export async function registerOf({ folder, situation }: ElectionVisit): Promise<string | undefined> {
+  const accepted = situation.election?.record.roll
+  if (accepted === undefined || toHex(accepted.hash) !== situation.files.roll) return undefined
+  return (await registersIn(folder.credentials))[0]
+}
+
+/** Reads all voters of the register in the order of the list; undefined like {@link registerOf}. */
+export async function peopleOf(election: ElectionVisit): Promise<DeskElectorate | undefined> {
+  const register = await registerOf(election)
+  return peopleIn(election, new Map(register === undefined ? [] : [[election.uuid, register]]))
+}
+
+/**
+ * Reads the voters that this desk can strike off. They come from its own register, or from the one that it kept
+ * when it signed the roll.
+ *
+ * If the roll comes from an exchange, these are the people on the registers of the exchanges that were held, and
+ * their `credential` is a ticket: the registrars do not know their credentials. A register counts only if its
+ * exchange has accepted the roll beside it.
+ */
+export async function paperElectorateOf(election: ElectionVisit): Promise<DeskElectorate | undefined> {
+  const own = (await registerOf(election)) ?? (await keptRegister(election))
+  if (own !== undefined) return peopleIn(election, new Map([[election.uuid, own]]))
+  const hasExchanges = (election.situation.exchanges ?? []).length > 0
+  return peopleIn(election, hasExchanges ? await acceptedRegisters(election) : new Map(), true)
+}
+
+/** Returns the people of {@link paperElectorateOf} who are in a register. */
+export async function paperPeopleOf(
+  election: ElectionVisit,
+): Promise<readonly RegisteredVoter[] | undefined> {
+  return (await paperElectorateOf(election))?.people
+}
+
+/** `registers` has the paths by the ids (UUID) of their elections. */
+async function peopleIn(
+  election: ElectionVisit,
+  registers: ReadonlyMap<string, string>,
+  isTicket = false,
+): Promise<DeskElectorate | undefined> {
+  if (registers.size === 0) {
+    last.forget()
+    return undefined
+  }
+  const paths = [...registers.values()]
+  const read = async (): Promise<DeskElectorate> => {
+    const registered = await Promise.all([...registers].map(([uuid, path]) => readRegister(uuid, path)))
+    const list = await listOf(election)
+    const { people, absent } =
+      list.length > 0
+        ? electorateOf(registered.flat(), list)
+        : electorateWithMissing(registered.flat(), await othersOf(election, registers).catch(() => []))
+    const voters = people.map(({ credentialOf, isSecret: _, ...person }) => ({
+      ...person,
+      about: aboutOf({ ...person, others: person.listed?.others ?? [] }),
+      credential: toHex(credentialOf()),
+      ...(isTicket && { isTicket }),
+    }))
+    return { people: voters, absent }
+  }
+  return last.read(paths, read, election.journal.voters)
+}
+
+/** Reads the voters who are in none of these registers. A kept register lies apart from the lists of its count. */
+async function othersOf(
+  { folder }: ElectionVisit,
+  registers: ReadonlyMap<string, string>,
+): Promise<readonly Voter[]> {
+  const counted = await countedIn(folder)
+  const rolls = counted?.rolls.filter(({ election }) => registers.has(election)) ?? []
+  const paths = [...registers.values(), ...rolls.map((roll) => registerPath(folder, counted!, roll))]
+  return [...(await missingBeside(paths)), ...(await enrolledBeside(paths))]
+}
+
+/** The voters of the accepted list; none if the file is gone. */
+async function listOf({ folder, journal }: ElectionVisit): Promise<readonly Voter[]> {
+  if (journal.voters === undefined) return []
+  const { file, options } = journal.voters
+  const bytes = await readInput(join(folder.path, file), VOTERS_BYTES_MAX).catch(() => new Uint8Array(0))
+  const list = readVoterList(bytes, options)
+  return list.ok ? list.value.voters : []
+}

@@ -1,0 +1,30 @@
+/** How many people have voted until now, as the network certifies it. */
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { numberText, shareText } from '../afterwards/numbers.ts'
+import type { Texts } from '../texts/en.ts'
+
+export interface TurnoutFigures {
+  /** People with an electronic ballot that counts. */
+  readonly electronic: number
+  /** People who are struck off because they voted on paper. */
+  readonly paper: number
+  readonly voters: number
+}
+
+export function turnoutOf({
+  roll,
+  voted,
+  paper,
+}: Pick<ElectionRecord, 'roll' | 'voted' | 'paper'>): TurnoutFigures {
+  return { electronic: voted, paper: paper?.struck ?? 0, voters: roll?.voters ?? 0 }
+}
+
+/** Returns `1,204 of 2,320 voters (51.9%)`. */
+export function turnoutText(texts: Texts, { electronic, paper, voters }: TurnoutFigures): string {
+  const voted = electronic + paper
+  return texts.voting.share(
+    numberText(texts, voted),
+    numberText(texts, voters),
+    shareText(texts, voted, voters),
+  )
+}

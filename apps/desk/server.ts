@@ -1,0 +1,292 @@
+/**
+ * The desk's server: it listens on 127.0.0.1 alone, lets only the browser in that opened the printed address (`session.ts`), and shows pages that need no scripts. Their
+ * policy allows nothing from other places, and no text as code.
+ */
+import { homedir } from 'node:os'
+import { join } from 'node:path'
+import { Readable } from 'node:stream'
+import fastify, { type FastifyReply, type FastifyRequest } from 'fastify'
+import { toHex } from '../../core/base/index.ts'
+import { systemRandom } from '../../node/random.ts'
+import { guardHttp } from '../../node/web/index.ts'
+import { OfficeError } from '../office/error.ts'
+import { html } from '../office/html.ts'
+import { VOTERS_BYTES_MAX } from '../office/limits.ts'
+import { isAsset, readAsset } from './assets.ts'
+import { DeskFolder } from './folder/folder.ts'
+import { enter, leave } from './folder/instance-lock.ts'
+import { readForm } from './forms.ts'
+import { documentOf, type Surroundings } from './frame/document.ts'
+import { heldOffices } from './keys/offices.ts'
+import { languageOf, textsFor } from './languages.ts'
+import { FORM_BYTES_MAX } from './limits.ts'
+import { Town } from './network/network-cache.ts'
+import type { Answer, Page, Screen, Visit } from './page.ts'
+import { PAGES } from './pages.ts'
+import { problemHtml, problemText } from './problem.ts'
+import { cookieOf, createSession, isAllowed, isForHost, isSecret, type Session } from './session.ts'
+import type { Texts } from './texts/en.ts'
+import { Work } from './work.ts'
+
+export interface DeskOptions {
+  /** The desk's folder. Default: {@link defaultFolder}. */
+  readonly folder?: string | undefined
+  /** The port of 127.0.0.1. Default: any free one. */
+  readonly port?: number | undefined
+}
+
+export interface RunningDesk {
+  /** Opens the desk in a browser. This address gives access to the desk until it stops. */
+  readonly url: string
+  readonly folder: string
+  /** Whether another process had opened it before. Then `stop` leaves it open. */
+  readonly isOther: boolean
+  /** Resolves when the clerk closes the desk on its pages. It still has to be stopped. */
+  readonly closed: Promise<void>
+  /** Interrupts all work, and resolves when everything is closed. */
+  stop(): Promise<void>
+}
+
+/** The folder of a desk that is given none: `psephos-desk` in the user's home. */
+export function defaultFolder(): string {
+  return join(homedir(), 'psephos-desk')
+}
+
+/** Opens the desk, or finds the one that is open for this folder. */
+export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promise<RunningDesk> {
+  const folder = await DeskFolder.open(path ?? defaultFolder())
+  const session = createSession(systemRandom)
+  const work = new Work()
+  const towns = townsOf(folder)
+  const server = fastify({ bodyLimit: FORM_BYTES_MAX, forceCloseConnections: true, exposeHeadRoutes: false })
+  guardHttp(server.server)
+  server.removeAllContentTypeParsers()
+  const whole = (_: unknown, body: Buffer, done: (error: null, body: Buffer) => void): void =>
+    done(null, body)
+  server.addContentTypeParser('application/x-www-form-urlencoded', { parseAs: 'buffer' }, whole)
+  server.addContentTypeParser(
+    /^multipart\/form-data/,
+    { parseAs: 'buffer', bodyLimit: VOTERS_BYTES_MAX + FORM_BYTES_MAX },
+    whole,
+  )
+  server.setErrorHandler<Error & { readonly statusCode?: number }>(async (error, request, reply) => {
+    const { statusCode = 500 } = error
+    const texts = await textsOf(folder, request)
+    const story = statusCode === 413 ? texts.errors['file-too-large']! : problemText(texts, error)
+    await notice(reply.code(statusCode), texts, texts.problem, story)
+  })
+  let host = ''
+  server.addHook('onRequest', async (request, reply) => {
+    reply.headers(HEADERS)
+    const isOpening = request.method === 'GET' && /^\/(?:\?|$)/.test(request.url)
+    const isFor = isForHost(request.headers, host)
+    // Refuse others before their form is read.
+    if (!isFor || !(isOpening || isAllowed(session, request, host))) await locked(request, reply)
+  })
+  server.get('/', async (request, reply) => open(session, await textsOf(folder, request), request, reply))
+  let close = (): void => {}
+  const closed = new Promise<void>((resolve) => {
+    close = resolve
+  })
+  const handler = handlerOf({ folder, work, towns, session, close })
+  server.get('/*', handler)
+  server.post('/*', handler)
+  try {
+    await server.listen({ host: '127.0.0.1', port })
+  } catch (error) {
+    await server.close()
+    throw new OfficeError(
+      'address-in-use',
+      `port ${port} of this machine cannot be used; leave out --port, or name another one`,
+      error,
+    )
+  }
+  const address = server.server.address()
+  host = `127.0.0.1:${typeof address === 'object' ? address?.port : port}`
+  const own = `http://${host}/?key=${session.secret}`
+  const url = await enter(folder.path, own, await textsOf(folder)).catch(async (error: unknown) => {
+    await server.close()
+    throw error
+  })
+  const isOther = url !== own
+  if (isOther) await server.close()
+  const stop = async (): Promise<void> => {
+    if (isOther) return
+    await work.stop()
+    await server.close()
+    await towns.stop()
+    // If the page stays, the next desk replaces it.
+    await leave(folder.path, own).catch(() => {})
+  }
+  return { ...{ url, isOther, closed, stop }, folder: folder.path }
+}
+
+const HEADERS = {
+  'cache-control': 'no-store',
+  'content-security-policy': [
+    "default-src 'none'",
+    "script-src 'self'",
+    "style-src 'self'",
+    "img-src 'self'",
+    "connect-src 'self'",
+    "frame-src 'self'",
+    "form-action 'self'",
+    "base-uri 'none'",
+    "frame-ancestors 'none'",
+    "require-trusted-types-for 'script'",
+    "trusted-types 'none'",
+  ].join('; '),
+  'cross-origin-opener-policy': 'same-origin',
+  'cross-origin-resource-policy': 'same-origin',
+  // With `no-referrer`, browsers would send `Origin: null` with the forms.
+  'referrer-policy': 'same-origin',
+  'x-content-type-options': 'nosniff',
+}
+
+/** Turns the secret in the address into a cookie. The page that follows is no redirection, because the browser sends a strict cookie only to pages that the desk itself leads to. */
+async function open(
+  session: Session,
+  texts: Texts,
+  request: FastifyRequest,
+  reply: FastifyReply,
+): Promise<void> {
+  const { key = '' } = request.query as { readonly key?: unknown }
+  if (!isSecret(session, String(key))) return locked(request, reply)
+  const place = `/${session.place}/elections`
+  await reply
+    .header('set-cookie', cookieOf(session))
+    .type('text/html; charset=utf-8')
+    .send(
+      html`<!DOCTYPE html>
+<html${languageOf(texts)}><head><meta charset="utf-8"><meta http-equiv="refresh" content="0; url=${place}">
+<link rel="icon" href="/${session.place}/icon.svg"><title>${texts.desk}</title></head>
+<body><p><a href="${place}">${texts.continue}</a></p></body></html>
+`.text,
+    )
+}
+
+/** Strangers learn nothing from the desk's folder, not even the clerk's language. */
+async function locked({ headers }: FastifyRequest, reply: FastifyReply): Promise<void> {
+  const texts = await textsFor('', headers['accept-language'])
+  await notice(reply.code(403), texts, texts.locked, texts.lockedStory)
+}
+
+/** Sends a page without the frame, for requests that reach no page of the desk. */
+async function notice(reply: FastifyReply, texts: Texts, title: string, story: string): Promise<void> {
+  await reply.type('text/html; charset=utf-8').send(
+    html`<!DOCTYPE html>
+<html${languageOf(texts)}><head><meta charset="utf-8"><title>${title}</title></head>
+<body><h1>${title}</h1><p>${story}</p></body></html>
+`.text,
+  )
+}
+
+/** The network of the folder, connected once. */
+interface Towns {
+  readonly current: () => Promise<Town | undefined>
+  readonly stop: () => Promise<void>
+}
+
+function townsOf(folder: DeskFolder): Towns {
+  let town: Town | undefined
+  return {
+    current: async () => {
+      const trust = town === undefined ? await folder.trust() : undefined
+      if (trust !== undefined)
+        town ??= new Town(trust, folder.genesisPath, (await folder.settings.read()).peers)
+      return town
+    },
+    stop: async () => town?.stop(),
+  }
+}
+
+interface Service {
+  readonly folder: DeskFolder
+  readonly work: Work
+  readonly towns: Towns
+  readonly session: Session
+  readonly close: () => void
+}
+
+/** Returns the function that answers the requests for pages. */
+function handlerOf(service: Service): (request: FastifyRequest, reply: FastifyReply) => Promise<void> {
+  const { folder, work, towns, session, close } = service
+  const pages = new Map(PAGES.map((page) => [page.path, page]))
+  return async (request, reply) => {
+    const [, place, ...parts] = request.url.replace(/[?#].*$/s, '').split('/')
+    const path = parts.join('/')
+    const asset = isAsset(path) ? await readAsset(path) : undefined
+    if (asset !== undefined) return void (await reply.type(asset.type).send(asset.content))
+    const town = await towns.current()
+    const page = place === session.place ? pages.get(path) : undefined
+    const texts = await textsOf(folder, request)
+    const visit: Visit = {
+      ...{ texts, folder, town, work, now: Date.now() },
+      address: `http://${request.headers.host}/${session.place}/`,
+      query: request.query as Visit['query'],
+      close: () => void reply.raw.once('close', close),
+    }
+    const answer = await answerOf(page, visit, request).catch((error: unknown) => failure(visit, error))
+    if ('goTo' in answer) return void (await reply.redirect(`/${session.place}/${answer.goTo}`, 303))
+    if ('content' in answer) {
+      const { content, type, saveAs, policy } = answer
+      if (saveAs !== undefined) reply.header('content-disposition', `attachment; filename="${saveAs}"`)
+      if (policy !== undefined) reply.header('content-security-policy', policy)
+      const isWhole = typeof content === 'string' || content instanceof Uint8Array
+      return void (await reply.type(type).send(isWhole ? Buffer.from(content) : Readable.from(content)))
+    }
+    const status = page === undefined ? 404 : statusOf(answer)
+    // The answer to a form cannot be loaded again in another language.
+    const here =
+      request.method === 'POST' ? (answer.back?.[0] ?? 'elections') : request.url.replace(/^\/[^/]*\//, '')
+    const around = await surroundingsOf(visit, path, here)
+    await reply.code(status).type('text/html; charset=utf-8').send(documentOf(answer, around))
+  }
+}
+
+/** The texts in the clerk's language. Damaged settings are reported by the page itself. */
+async function textsOf({ settings }: DeskFolder, request?: FastifyRequest): Promise<Texts> {
+  const { language } = await settings.read().catch(() => ({ language: '' }))
+  return textsFor(language, request?.headers['accept-language'])
+}
+
+/** 202 says that work goes on, so that the page must be loaded again. */
+function statusOf({ mistakes = {}, isWaiting = false }: Screen): number {
+  if (isWaiting) return 202
+  return Object.keys(mistakes).length > 0 ? 422 : 200
+}
+
+async function answerOf(page: Page | undefined, visit: Visit, request: FastifyRequest): Promise<Answer> {
+  const { texts } = visit
+  if (page === undefined)
+    return {
+      title: texts.noPage,
+      body: html`<p><a href="elections">${texts.noPageStory}</a></p>`,
+    }
+  if (visit.town === undefined && page.needsNoNetwork !== true) return { goTo: 'network' }
+  if (request.method !== 'POST' || page.take === undefined) return page.show(visit)
+  const type = request.headers['content-type'] ?? ''
+  return page.take(visit, await readForm(new Uint8Array((request.body as Buffer | undefined) ?? []), type))
+}
+
+/** A page for an error that the page itself did not expect. */
+function failure({ texts }: Visit, error: unknown): Screen {
+  return {
+    title: texts.problem,
+    body: html`${problemHtml(texts, error)}<p><a class="button" href="elections">${texts.rooms.elections}</a></p>`,
+  }
+}
+
+async function surroundingsOf(
+  { texts, town, folder, now }: Visit,
+  path: string,
+  place: string,
+): Promise<Surroundings> {
+  return {
+    ...{ texts, path, place, now },
+    silentSince: town?.silentSince,
+    network: town && (town.trust.genesis.network || toHex(town.trust.networkId).slice(0, 8)),
+    // A damaged key is reported by the page of keys; the frame must not hide it.
+    offices: await heldOffices(folder).catch(() => []),
+  }
+}

@@ -1,0 +1,78 @@
+/** The tasks after the vote. */
+
+import { type ElectionWithCeremony, missingForTickets, missingNames } from '../../../client/index.ts'
+import { equalBytes } from '../../../core/base/index.ts'
+import {
+  allTrustees,
+  type ElectionRecord,
+  missingDecryptions,
+  votersOnPaper,
+} from '../../../core/ledger/index.ts'
+import { paperStanding } from '../../office/records/paper-standing.ts'
+import { CONTEST_MS } from '../limits.ts'
+import { blocked, CLOSED, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
+
+/** Whether this desk knows of voters on paper. */
+export function areTotalsDue(record: ElectionRecord, { files }: Situation): boolean {
+  // One registrar alone can name a voter. That must not make the result look unfinished at other desks.
+  const hasOwnVoters = (files.paper?.waiting ?? 0) + (files.paper?.sent ?? 0) > 0
+  return votersOnPaper(record) > 0 || (record.paper !== undefined && hasOwnVoters)
+}
+
+/** Only if somebody voted on paper, or a registrar has stated totals. */
+const totals: Rule = (situation) => {
+  const { election, registrar, nameOf } = situation
+  const record = election?.record
+  if (record === undefined) return undefined
+  if (!areTotalsDue(record, situation) && (record.paper?.totals ?? []).length === 0) return undefined
+  if (!CLOSED.includes(record.phase)) return blocked('totals', 'not-closed')
+  const { agreed, silent, needed } = paperStanding(record)
+  if (agreed !== undefined) return done('totals')
+  // If all have spoken and do not agree, all must count again.
+  const isOwn =
+    isRegistrar(situation) && (silent.length === 0 || silent.some((key) => equalBytes(key, registrar!)))
+  if (isOwn) return todo('totals')
+  const awaited = silent.length === 0 ? record.draft.registrars : silent
+  return { id: 'totals', state: 'awaited', awaited: { names: awaited.map(nameOf), needed, until: 0 } }
+}
+
+const result: Rule = ({ election }) => {
+  const phase = election?.record.phase
+  if (phase === 'tallied') return done('result')
+  if (election === undefined || phase === undefined || !CLOSED.includes(phase))
+    return blocked('result', 'not-closed')
+  return { id: 'result', state: 'awaited', awaited: awaitedForResult(election) }
+}
+
+/** Returns the trustees that a closed election or exchange waits for. */
+export function awaitedForResult(election: ElectionWithCeremony): NonNullable<Task['awaited']> {
+  const { record, ceremony } = election
+  const isSorting = record.phase === 'sorting'
+  // While trustees shuffle rankings, the election waits for one of them at a time.
+  if (!isSorting && (record.mixing?.turn ?? 0) !== 0)
+    return { names: missingNames(election), needed: 1, until: 0 }
+  const { mandatory, members, needed } = isSorting
+    ? missingForTickets(election)
+    : missingDecryptions(record, ceremony)
+  const names = [...mandatory, ...members].map((place) => allTrustees(record.draft)[place]?.name ?? '')
+  return { names, needed: mandatory.length + needed, mandatory: mandatory.length, until: 0 }
+}
+
+const putAway: Rule = (situation) => {
+  const { election, files, now } = situation
+  if (!files.hasDraft && !isRegistrar(situation)) return undefined
+  const record = election?.record
+  if (record === undefined || !CLOSED.includes(record.phase)) return blocked('put-away', 'not-closed')
+  // If the trustees never open the sum, the voters' data must go all the same.
+  if (record.phase !== 'tallied' && now < record.draft.closesAt + CONTEST_MS)
+    return blocked('put-away', 'no-result')
+  return files.isPutAway === true ? done('put-away') : todo('put-away')
+}
+
+/** Only if there is such a list. */
+const attendance: Rule = ({ files, now }) => {
+  if (files.attendance === undefined) return undefined
+  return now >= Date.parse(files.attendance) ? todo('attendance') : { id: 'attendance', state: 'awaited' }
+}
+
+export const AFTER: readonly Rule[] = [totals, result, putAway, attendance]

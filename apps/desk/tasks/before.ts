@@ -1,0 +1,219 @@
+/** The tasks before the vote, from the draft to the letters. */
+
+import { missingNames } from '../../../client/index.ts'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { ENROLMENT, logsIn, onlyWithCodes } from './enrolment.ts'
+import { blocked, CLOSED, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
+
+const draft: Rule = ({ election, files }) => {
+  if (election !== undefined) return done('draft')
+  return files.isDraftComplete ? done('draft') : todo('draft')
+}
+
+const trial: Rule = ({ election, files }) => {
+  if (election !== undefined || !files.hasDraft) return undefined
+  if (!files.isDraftComplete) return { ...blocked('trial', 'draft-incomplete'), isOptional: true }
+  return files.isTried ? done('trial') : { ...todo('trial'), isOptional: true }
+}
+
+const publish: Rule = ({ election, files, administrator }) => {
+  if (election !== undefined) return done('publish')
+  if (!files.isDraftComplete) return blocked('publish', 'draft-incomplete')
+  return administrator === undefined ? blocked('publish', 'not-administrator') : todo('publish')
+}
+
+/** A roll that registrars sign. */
+interface SignedRoll {
+  readonly hash: string
+  readonly publisher: Uint8Array
+  readonly isComplete: boolean
+  readonly signers: readonly Uint8Array[]
+}
+
+/** The rolls on the chain: the accepted one, or those that wait for signatures. */
+export function rollsOf({ roll, rolls }: ElectionRecord): readonly SignedRoll[] {
+  if (roll !== undefined)
+    return [{ hash: toHex(roll.hash), publisher: roll.registrar, isComplete: true, signers: roll.signers }]
+  return rolls.map(({ hash, registrar, received, chunks, signers }) => ({
+    hash: toHex(hash),
+    publisher: registrar,
+    isComplete: received === chunks,
+    signers,
+  }))
+}
+
+/**
+ * Returns the complete rolls of other registrars that this clerk has not signed. If the clerk has signed the
+ * only one, returns that. Only one roll can be accepted, so the clerk may have to give up an own one.
+ */
+export function foreignRolls({ election, registrar }: Situation): readonly SignedRoll[] {
+  if (election === undefined || registrar === undefined) return []
+  const rolls = rollsOf(election.record).filter(
+    ({ publisher, isComplete }) => isComplete && !equalBytes(publisher, registrar),
+  )
+  const unsigned = rolls.filter(({ signers }) => !signers.some((one) => equalBytes(one, registrar)))
+  return unsigned.length > 0 ? unsigned : rolls
+}
+
+/** Returns whether this clerk's signature stands under a roll that another registrar has published. */
+export function hasSignedForeign({ election, registrar }: Situation): boolean {
+  if (election === undefined || registrar === undefined) return false
+  return election.record.rolls.some(
+    (roll) =>
+      !equalBytes(roll.registrar, registrar) && roll.signers.some((one) => equalBytes(one, registrar)),
+  )
+}
+
+/** Returns whether another registrar has signed this clerk's roll, so that the ledger keeps that roll. */
+export function isCosigned({ election, registrar }: Situation): boolean {
+  if (election?.record.safeguards === undefined || registrar === undefined) return false
+  return election.record.rolls.some(
+    (roll) =>
+      equalBytes(roll.registrar, registrar) && roll.signers.some((one) => !equalBytes(one, registrar)),
+  )
+}
+
+/** A new signature withdraws the earlier one, so a clerk who has signed is not asked to sign again. */
+function toSign(id: 'codes' | 'compare', situation: Situation): Omit<Task, 'part'> {
+  return hasSignedForeign(situation) ? { ...todo(id), isOptional: true } : todo(id)
+}
+
+/** Whether another registrar has published codes, and this one has not. */
+function hasOthersCodes(situation: Situation): boolean {
+  const { election, files } = situation
+  const hasPublished = election && rollsOf(election.record).some(({ hash }) => hash === files.roll)
+  return foreignRolls(situation).length > 0 && hasPublished !== true
+}
+
+/**
+ * Whether the clerk has published codes with the same key, but from another desk. Only that one has the
+ * codes.
+ */
+function hasCodesElsewhere({ election, files, registrar }: Situation): boolean {
+  const rolls = election === undefined ? [] : rollsOf(election.record)
+  return (
+    rolls.some(({ publisher }) => registrar !== undefined && equalBytes(publisher, registrar)) &&
+    !rolls.some(({ hash }) => hash === files.roll)
+  )
+}
+
+/**
+ * Returns whether the clerk can make codes although another registrar has published some. Otherwise one false
+ * roll would stop all desks.
+ */
+export function mayMakeCodes(situation: Situation): boolean {
+  const { election, files } = situation
+  const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
+  if (!isOpen || !isRegistrar(situation) || logsIn(situation) || files.voters === undefined) return false
+  return hasOthersCodes(situation) && !hasCodesElsewhere(situation)
+}
+
+/** Returns whether the clerk has made or published codes that a newer list of voters can still replace. */
+export function mayReplaceRoll(situation: Situation): boolean {
+  const { election, files } = situation
+  const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
+  if (!isOpen || !isRegistrar(situation) || logsIn(situation)) return false
+  return files.roll !== undefined || hasCodesElsewhere(situation)
+}
+
+const voters: Rule = (situation) => {
+  const { election, files } = situation
+  if (!isRegistrar(situation)) return undefined
+  if (election === undefined && files.isForGroups) return blocked('voters', 'not-published')
+  return election?.record.roll !== undefined || files.voters !== undefined ? done('voters') : todo('voters')
+}
+
+const codes: Rule = (situation) => {
+  const { election, files, registrar } = situation
+  if (election === undefined) return blocked('codes', 'not-published')
+  if (!isRegistrar(situation)) return codesOfOthers(situation, election.record)
+  if (hasOthersCodes(situation)) return undefined
+  if (hasCodesElsewhere(situation)) return blocked('codes', 'other-desk')
+  const own = rollsOf(election.record).find(({ hash, isComplete }) => isComplete && hash === files.roll)
+  if (own?.signers.some((one) => equalBytes(one, registrar!))) return done('codes')
+  if (election.record.roll !== undefined) return own ? done('codes') : blocked('codes', 'other-roll')
+  return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', situation)
+}
+
+/** Any of the registrars can make the codes. */
+function codesOfOthers({ nameOf }: Situation, record: ElectionRecord): Omit<Task, 'part'> {
+  if (rollsOf(record).some(({ isComplete }) => isComplete)) return done('codes')
+  const { registrars, opensAt } = record.draft
+  return {
+    id: 'codes',
+    state: 'awaited',
+    awaited: { names: registrars.map(nameOf), needed: 1, until: opensAt },
+  }
+}
+
+const compare: Rule = (situation) => {
+  const [roll] = foreignRolls(situation)
+  if (roll === undefined || !isRegistrar(situation)) return undefined
+  const hasSigned = roll.signers.some((one) => equalBytes(one, situation.registrar!))
+  return hasSigned || situation.election?.record.roll !== undefined
+    ? done('compare')
+    : toSign('compare', situation)
+}
+
+const signatures: Rule = (situation) => {
+  const { election, registrar, nameOf } = situation
+  // Registrars see with their own task whose signature is missing.
+  if (election === undefined || (logsIn(situation) && isRegistrar(situation))) return undefined
+  const { record } = election
+  if (record.roll !== undefined) return done('signatures')
+  const { registrars, registrarThreshold, opensAt } = record.draft
+  const [best] = rollsOf(record).toSorted((a, b) => b.signers.length - a.signers.length)
+  const signers = best?.signers ?? []
+  const others = registrars.filter(
+    (one) =>
+      ![...signers, ...(registrar === undefined ? [] : [registrar])].some((signer) =>
+        equalBytes(one, signer),
+      ),
+  )
+  if (others.length === 0 || best === undefined) return blocked('signatures', 'no-codes')
+  const needed = Math.min(others.length, registrarThreshold - signers.length)
+  return {
+    id: 'signatures',
+    state: 'awaited',
+    awaited: { names: others.map(nameOf), needed, until: opensAt },
+  }
+}
+
+/** The key of each exchange is needed before voters can log in. */
+const key: Rule = ({ election, exchanges = [] }) => {
+  if (election === undefined) return undefined
+  const waiting = [...exchanges, election].find(
+    ({ record, ceremony }) => record.phase === 'draft' && ceremony.step !== 'done',
+  )
+  const { record, ceremony } = waiting ?? election
+  if (ceremony.step === 'done') return done('key')
+  const names = missingNames({ record, ceremony })
+  const until = ceremony.deadline === 0 ? record.draft.opensAt : ceremony.deadline
+  return { id: 'key', state: 'awaited', awaited: { names, needed: names.length, until } }
+}
+
+export const letters: Rule = onlyWithCodes((situation) => {
+  const { election, files } = situation
+  if (!isRegistrar(situation) || hasOthersCodes(situation)) return undefined
+  if (hasCodesElsewhere(situation)) return blocked('letters', 'other-desk')
+  if (files.roll === undefined) return blocked('letters', 'no-codes')
+  if (election !== undefined && CLOSED.includes(election.record.phase)) return done('letters')
+  const accepted = election?.record.roll
+  if (accepted === undefined) return blocked('letters', 'roll-not-accepted')
+  if (toHex(accepted.hash) !== files.roll) return blocked('letters', 'other-roll')
+  return files.isPrinted || files.mails?.hasReplacedLetters === true ? done('letters') : todo('letters')
+})
+
+export const BEFORE: readonly Rule[] = [
+  draft,
+  trial,
+  publish,
+  voters,
+  onlyWithCodes(codes),
+  onlyWithCodes(compare),
+  ...ENROLMENT,
+  signatures,
+  key,
+  letters,
+]

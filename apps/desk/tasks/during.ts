@@ -1,0 +1,30 @@
+/** The tasks while people vote. */
+import { undecidedStrikes } from '../../../core/ledger/index.ts'
+import { blocked, CLOSED, done, isRegistrar, type Rule, todo } from './task.ts'
+
+const voting: Rule = ({ election, now }) => {
+  if (election === undefined) return blocked('voting', 'not-published')
+  const { phase, draft } = election.record
+  if (CLOSED.includes(phase)) return done('voting')
+  if (phase === 'draft') return blocked('voting', 'not-ready')
+  const until = phase === 'frozen' && now < draft.opensAt ? draft.opensAt : draft.closesAt
+  return { id: 'voting', state: 'awaited', awaited: { names: [], needed: 0, until } }
+}
+
+/** Nobody has to vote on paper. But voters who are ticked off must be struck off, also those whom another registrar has named. */
+const paper: Rule = (situation) => {
+  const { election, files } = situation
+  const record = election?.record
+  if (record === undefined || record.phase === 'draft' || !isRegistrar(situation)) return undefined
+  const { waiting, sent, isChecked } = files.paper ?? { waiting: 0, sent: 0, isChecked: false }
+  const named = (record.paper?.named ?? 0) + (record.tickets?.named ?? 0)
+  const undecided = undecidedStrikes(record)
+  if (CLOSED.includes(record.phase)) {
+    if (waiting + sent === 0) return undefined
+    return isChecked || (waiting === 0 && undecided === 0) ? done('paper') : todo('paper')
+  }
+  const isAwaited = undecided > 0 && sent < named
+  return { ...todo('paper'), isOptional: waiting === 0 && !isAwaited }
+}
+
+export const DURING: readonly Rule[] = [voting, paper]

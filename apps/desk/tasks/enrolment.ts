@@ -1,0 +1,144 @@
+/** The tasks of an election whose voters log in. If there is an exchange, the list of voters follows from it, and registrars first sign the lists of the exchanges. */
+
+import type { ElectionWithCeremony } from '../../../client/index.ts'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { exchangeIn, isReserveOf } from '../../../core/election/any/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { awaitedForResult } from './after.ts'
+import { blocked, done, isRegistrar, type Rule, type Situation, type Task, todo } from './task.ts'
+
+/** Whether voters log in instead of getting voting codes. */
+export function logsIn({ files, exchanges = [] }: Situation): boolean {
+  return files.logsIn === true || exchanges.length > 0
+}
+
+/** Whether this registrar's desk cannot know yet if voters log in. Only the draft, an exchange or evidence says so. */
+export function mayLogIn(situation: Situation): boolean {
+  const { election, files } = situation
+  const isOpen = election?.record.phase === 'draft' && election.record.roll === undefined
+  return isOpen && isRegistrar(situation) && !logsIn(situation) && !files.hasDraft && files.roll === undefined
+}
+
+/**
+ * Returns the exchanges that are held: the first ones, and those in reserve whose first one was abandoned. It leaves
+ * out a group only if its people could enrol, and none did.
+ */
+export function heldExchanges({
+  exchanges = [],
+  files: { exchangesWithVoters },
+}: Situation): readonly ElectionWithCeremony[] {
+  const statedBy = ({ record }: ElectionWithCeremony) => exchangeIn(record.draft.questions)
+  const hasVoters = ({ record }: ElectionWithCeremony): boolean =>
+    record.roll !== undefined || exchangesWithVoters?.includes(record.draft.uuid) !== false
+  const hasKey = ({ ceremony }: ElectionWithCeremony): boolean => ceremony.step === 'done'
+  return exchanges.flatMap((first) => {
+    const stated = statedBy(first)
+    if (stated === undefined || stated.isReserve) return []
+    const reserve = exchanges.find((other) => {
+      const its = statedBy(other)
+      return its !== undefined && isReserveOf(its, stated)
+    })
+    const group = reserve === undefined ? [first] : [first, reserve]
+    if (group.some(hasKey) && !group.some(hasVoters)) return []
+    // The only voter of a group can hand in a ticket for the reserve alone. Then the first one gets no roll.
+    const isLost = first.record.phase === 'abandoned' || (!hasVoters(first) && group.some(hasVoters))
+    return isLost ? [reserve ?? first] : [first]
+  })
+}
+
+/**
+ * Returns the held exchanges that are not abandoned. The others do not stop the election: one helper of a cheating desk
+ * can be the only voter of a group. The clerk is told of them before signing.
+ */
+export function livingExchanges(situation: Situation): readonly ElectionWithCeremony[] {
+  return heldExchanges(situation).filter(({ record }) => record.phase !== 'abandoned')
+}
+
+/** The elections whose rolls follow from the enrolment: the exchanges that are held, or the election itself. */
+export function enrolledIn(situation: Situation): readonly ElectionRecord[] {
+  const held = heldExchanges(situation).map(({ record }) => record)
+  return held.length > 0 || situation.election === undefined ? held : [situation.election.record]
+}
+
+/** The hashes of their accepted rolls in hexadecimal, by their ids (UUID). */
+export function acceptedRolls(situation: Situation): ReadonlyMap<string, string> {
+  return new Map(
+    enrolledIn(situation).flatMap(({ draft, roll }) =>
+      roll === undefined ? [] : [[draft.uuid, toHex(roll.hash)]],
+    ),
+  )
+}
+
+/** The registrars who have signed the list that most have signed. */
+function signersOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[] {
+  if (roll !== undefined) return roll.signers
+  return rolls.map(({ signers }) => signers).sort((a, b) => b.length - a.length)[0] ?? []
+}
+
+/** Signing is to do until this registrar has signed all of these lists; then others are awaited. */
+function signing(
+  id: Task['id'],
+  { registrar, nameOf }: Situation,
+  elections: readonly ElectionWithCeremony[],
+): Omit<Task, 'part'> {
+  const open = elections.filter(({ record }) => record.roll === undefined)
+  if (open.length === 0) return done(id)
+  const hasSigned = ({ record }: ElectionWithCeremony): boolean =>
+    signersOf(record).some((one) => equalBytes(one, registrar!))
+  const [waiting] = open
+  if (waiting === undefined || !open.every(hasSigned)) return todo(id)
+  const { registrars, registrarThreshold, opensAt } = waiting.record.draft
+  const signers = signersOf(waiting.record)
+  const others = registrars.filter((one) => !signers.some((signer) => equalBytes(one, signer)))
+  const needed = Math.max(1, registrarThreshold - signers.length)
+  return { id, state: 'awaited', awaited: { names: others.map(nameOf), needed, until: opensAt } }
+}
+
+/** Voters log in; afterwards the registrars sign who has enrolled. */
+const enrolment: Rule = (situation) => {
+  if (!logsIn(situation) || !isRegistrar(situation)) return undefined
+  const { election, files } = situation
+  if (election === undefined) return blocked('enrolment', 'not-published')
+  if (files.voters === undefined) return blocked('enrolment', 'no-voters')
+  // The clerks must compare their files.
+  const isSplit = ({ roll, rolls }: ElectionRecord): boolean =>
+    roll === undefined && rolls.filter(({ signers }) => signers.length > 0).length > 1
+  if (enrolledIn(situation).some(isSplit)) return todo('enrolment')
+  const held = heldExchanges(situation)
+  const living = livingExchanges(situation)
+  if (held.length === 0) return signing('enrolment', situation, [election])
+  return signing('enrolment', situation, living.length === 0 ? held : living)
+}
+
+/** The enrolment desks and the trustees do it by themselves. */
+const exchange: Rule = (situation) => {
+  if (heldExchanges(situation).length === 0) return undefined
+  const living = livingExchanges(situation)
+  if (living.length === 0) return blocked('exchange', 'exchange-abandoned')
+  if (living.some(({ record }) => record.phase === 'draft')) return blocked('exchange', 'not-enrolled')
+  const waiting = living.find(({ record }) => record.phase !== 'tallied')
+  if (waiting === undefined) return done('exchange')
+  const { phase, draft } = waiting.record
+  const isOver = phase !== 'frozen' && phase !== 'open'
+  const awaited = isOver ? awaitedForResult(waiting) : { names: [], needed: 0, until: draft.closesAt }
+  return { id: 'exchange', state: 'awaited', awaited }
+}
+
+/** All registrars compute the same list from the exchange. */
+const exchanged: Rule = (situation) => {
+  const held = heldExchanges(situation)
+  const { election } = situation
+  if (held.length === 0 || election === undefined || !isRegistrar(situation)) return undefined
+  if (election.record.roll !== undefined) return done('exchanged')
+  const living = livingExchanges(situation)
+  if (living.length === 0 || living.some(({ record }) => record.phase !== 'tallied'))
+    return blocked('exchanged', 'not-exchanged')
+  return signing('exchanged', situation, [election])
+}
+
+export const ENROLMENT: readonly Rule[] = [enrolment, exchange, exchanged]
+
+/** A rule of elections whose voters get voting codes. */
+export function onlyWithCodes(rule: Rule): Rule {
+  return (situation) => (logsIn(situation) ? undefined : rule(situation))
+}

@@ -1,0 +1,34 @@
+/** The tasks of e-mails. An election also works without them; only voters whom an e-mail has not reached must be reached in another way. */
+import { toHex } from '../../../core/base/index.ts'
+import { letters } from './before.ts'
+import { CLOSED, done, type Rule, type Situation, todo } from './task.ts'
+
+const isOver = ({ election }: Situation): boolean => CLOSED.some((phase) => phase === election?.record.phase)
+const isOpen = ({ election }: Situation): boolean => election?.record.phase === 'open'
+
+/** E-mails announce or bring the codes, so they wait for the same things as letters. */
+const mail: Rule = (situation) => {
+  const letter = letters(situation)
+  if (letter === undefined || (isOver(situation) && situation.files.mails?.isAnnounced !== true))
+    return undefined
+  const own = situation.files.mails?.isAnnounced === true ? done('mail') : todo('mail')
+  return { ...(letter.obstacle === undefined ? own : letter), id: 'mail', isOptional: true }
+}
+
+const remind: Rule = (situation) => {
+  const { election, files } = situation
+  const roll = election?.record.roll
+  if (!isOpen(situation) || roll === undefined || toHex(roll.hash) !== files.roll) return undefined
+  return { ...(files.mails?.isReminded === true ? done('remind') : todo('remind')), isOptional: true }
+}
+
+/** Stands in the part of the election that runs now. */
+const unreached =
+  (isDuring: boolean): Rule =>
+  (situation) => {
+    const count = situation.files.mails?.unreached ?? 0
+    return count === 0 || isOver(situation) || isOpen(situation) !== isDuring ? undefined : todo('unreached')
+  }
+
+export const MAIL_BEFORE: readonly Rule[] = [mail, unreached(false)]
+export const MAIL_DURING: readonly Rule[] = [remind, unreached(true)]

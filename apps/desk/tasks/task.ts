@@ -1,0 +1,137 @@
+/** What tasks are made of. The rules in this folder follow from the certified record, the files of the desk and the offices of the clerk. */
+
+import type { ElectionWithCeremony } from '../../../client/index.ts'
+import { equalBytes } from '../../../core/base/index.ts'
+import type { Phase } from '../../../core/ledger/index.ts'
+
+/** What this desk has of an election. */
+export interface DeskFiles {
+  /** Whether the election was drafted here. */
+  readonly hasDraft: boolean
+  /** Whether something is missing or wrong in the draft. */
+  readonly isDraftComplete: boolean
+  /** Whether several groups vote, each with a list and tasks of its own once the election is published. */
+  readonly isForGroups?: boolean
+  /** Whether voters log in, instead of getting voting codes from this desk. */
+  readonly logsIn?: boolean
+  /** The ids (UUID) of the exchanges with voters, as soon as enrolment is over and the clerk has brought what the desks have. */
+  readonly exchangesWithVoters?: readonly string[] | undefined
+  /** Whether people have gone through the voters' page of this draft. */
+  readonly isTried?: boolean
+  /** The number of voters on the accepted list; undefined without a list. */
+  readonly voters?: number | undefined
+  /** The hash of the roll in hexadecimal, once the voting codes are made. */
+  readonly roll?: string | undefined
+  /** Whether all letters are printed. */
+  readonly isPrinted: boolean
+  /** Whether what must be kept is in the town's archive, and what must be destroyed is deleted. */
+  readonly isPutAway?: boolean
+  /** What was sent by e-mail; undefined if nothing was. */
+  readonly mails?: MailsSent | undefined
+  /** The voters on paper at this desk: how many wait to be struck off, and how many this registrar has struck off. `isChecked`: whether somebody has looked who voted twice. */
+  readonly paper?: { readonly waiting: number; readonly sent: number; readonly isChecked: boolean }
+  /** The day on which the list of who has voted must be destroyed, such as `2027-06-14`; undefined without a list. */
+  readonly attendance?: string | undefined
+}
+
+export interface MailsSent {
+  /** Whether a notice or the codes have gone to all voters with an address. */
+  readonly isAnnounced: boolean
+  /** Whether all voters have got their codes by e-mail, so that nobody needs a letter. */
+  readonly hasReplacedLetters: boolean
+  readonly isReminded: boolean
+  /** The number of voters whose e-mail was refused or came back, and whom nobody has reached since. */
+  readonly unreached: number
+}
+
+export interface Situation {
+  /** Milliseconds since 1970. */
+  readonly now: number
+  /** The certified record; undefined if the election is not published, or if the network has not answered yet. */
+  readonly election?: ElectionWithCeremony | undefined
+  /** The exchanges of the election, as certified; none if the network has none. */
+  readonly exchanges?: readonly ElectionWithCeremony[]
+  readonly files: DeskFiles
+  /** The public keys of the offices that the clerk holds. */
+  readonly administrator?: Uint8Array | undefined
+  readonly registrar?: Uint8Array | undefined
+  /** The name of a registrar. */
+  readonly nameOf: (registrar: Uint8Array) => string
+}
+
+export type TaskId =
+  | 'draft'
+  | 'trial'
+  | 'publish'
+  | 'voters'
+  | 'codes'
+  | 'compare'
+  | 'signatures'
+  | 'key'
+  | 'enrolment'
+  | 'exchange'
+  | 'exchanged'
+  | 'letters'
+  | 'mail'
+  | 'remind'
+  | 'unreached'
+  | 'voting'
+  | 'paper'
+  | 'totals'
+  | 'result'
+  | 'put-away'
+  | 'attendance'
+
+/** Why a task cannot start yet. */
+export type Obstacle =
+  | 'draft-incomplete'
+  | 'not-administrator'
+  | 'not-published'
+  | 'no-voters'
+  | 'no-codes'
+  | 'not-enrolled'
+  | 'not-exchanged'
+  | 'exchange-abandoned'
+  | 'roll-not-accepted'
+  | 'other-roll'
+  | 'other-desk'
+  | 'not-ready'
+  | 'not-closed'
+  | 'no-result'
+
+export interface Task {
+  readonly id: TaskId
+  readonly part: 'before' | 'during' | 'after'
+  readonly state: 'todo' | 'done' | 'blocked' | 'awaited'
+  readonly obstacle?: Obstacle
+  /** Whether an election also works without it. */
+  readonly isOptional?: boolean
+  /** The people that the election waits for, how many of them are enough, and until when. Empty if it only waits for a time. */
+  readonly awaited?: {
+    readonly names: readonly string[]
+    readonly needed: number
+    /** How many of the first names no other person can replace. They count towards `needed`. */
+    readonly mandatory?: number
+    readonly until: number
+  }
+}
+
+/** Returns a task, or undefined if it does not concern this desk. */
+export type Rule = (situation: Situation) => Omit<Task, 'part'> | undefined
+
+export const blocked = (id: TaskId, obstacle: Obstacle): Omit<Task, 'part'> => ({
+  id,
+  state: 'blocked',
+  obstacle,
+})
+export const done = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'done' })
+export const todo = (id: TaskId): Omit<Task, 'part'> => ({ id, state: 'todo' })
+
+/** Whether the clerk is one of the election's registrars. Before it is published, every registrar can be one. */
+export function isRegistrar({ election, registrar }: Situation): boolean {
+  if (registrar === undefined) return false
+  return election?.record.draft.registrars.some((one) => equalBytes(one, registrar)) ?? true
+}
+
+/** The phases after the voting. */
+export const CLOSED: readonly Phase[] = ['sorting', 'decrypting', 'tallied']

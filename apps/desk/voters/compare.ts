@@ -1,0 +1,225 @@
+/**
+ * A second registrar compares the people on a published roll with its own list of voters, keeps the register,
+ * and signs.
+ */
+
+import { rename, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { equalBytes } from '../../../core/base/index.ts'
+import { exchangeIn } from '../../../core/election/any/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { replaceFile } from '../../office/files.ts'
+import { foreign, type Html, html } from '../../office/html.ts'
+import type { Desk } from '../../office/prompter.ts'
+import { PeopleDiffer } from '../../office/voters/compare.ts'
+import { mayFixRegister } from '../../office/voters/fixed-registers.ts'
+import { checkRoll, readRoll, signRollFile } from '../../office/voters/roll.ts'
+import type { ListOptions } from '../../office/voters/roll-list.ts'
+import { shown } from '../elections/shown.ts'
+import { type ElectionVisit, visitElection } from '../elections/situation.ts'
+import { unknownElection } from '../elections/tasks-page.ts'
+import type { Form } from '../forms.ts'
+import { actions, button, choices, facts, field, fileForm, hidden, passphraseField } from '../frame/parts.ts'
+import { workReport } from '../frame/working.ts'
+import { isPassphrase, keyPath } from '../keys/offices.ts'
+import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import { type Answer, linkTo, type Mistakes, type Page, type Screen, type Visit } from '../page.ts'
+import { codeOf } from '../problem.ts'
+import { foreignRolls, hasSignedForeign, mayMakeCodes, tasksOf } from '../tasks/index.ts'
+import { noteComparedList } from './compared-list.ts'
+import { keepRegister, keptPath, keptRegister } from './kept-register.ts'
+
+export const comparePage: Page = {
+  path: 'compare',
+  show: shown('compare', screenOf),
+  take,
+}
+
+/** Maximum number of names that the page shows of each kind of difference. */
+const NAMES_SHOWN = 20
+
+/**
+ * Returns what this registrar can do: sign, only keep the register of a roll that is accepted already, or
+ * nothing.
+ */
+export async function comparingOf(election: ElectionVisit): Promise<'sign' | 'keep' | undefined> {
+  const { situation } = election
+  const task = tasksOf(situation).find(({ id }) => id === 'compare')
+  if (task?.state === 'todo') return 'sign'
+  const record = situation.election?.record
+  if (task === undefined || record?.roll === undefined || !mayFixRegister(record)) return undefined
+  return (await keptRegister(election)) === undefined ? 'keep' : undefined
+}
+
+async function screenOf(visit: Visit, election: ElectionVisit, mistakes: Mistakes = {}): Promise<Screen> {
+  const { texts } = visit
+  const { uuid, situation, journal } = election
+  const t = texts.compare
+  const rolls = foreignRolls(situation)
+  const [roll] = rolls
+  const comparing = await comparingOf(election)
+  const common = {
+    title: t.title,
+    back: [linkTo('election', { election: uuid }), texts.draft.toTasks] as const,
+    mistakes,
+  }
+  const place = linkTo('compare', { election: uuid })
+  if (roll === undefined || comparing === undefined) {
+    const isSigned = roll?.signers.some((one) => equalBytes(one, situation.registrar!)) === true
+    return {
+      ...common,
+      body: html`${workReport(visit, place)}<p class="panel">${isSigned ? t.done : t.notNeeded}</p>
+<p><a class="button" href="${common.back[0]}">${texts.continue}</a></p>`,
+    }
+  }
+  const voters = linkTo('voters', { election: uuid })
+  if (journal.voters === undefined)
+    return {
+      ...common,
+      body: html`<p>${t.listFirst}</p><p><a class="button" href="${voters}">${texts.elections.tasks.voters}</a></p>`,
+    }
+  const publisher = rolls.map((one) => situation.nameOf(one.publisher)).join(' / ')
+  const twoLists = html`<p class="panel">${t.twoLists(publisher)}</p>`
+  const withdraws = html`<p class="panel">${t.withdraws}</p>`
+  const ownCodes = html`<p><a href="${linkTo('codes', { election: uuid })}">${t.ownCodes}</a></p>`
+  return {
+    ...common,
+    body: html`${workReport(visit, place)}${differencesHtml(visit, place)}
+<p>${comparing === 'sign' ? t.story(publisher, journal.voters.voters) : t.keepStory}</p>
+${situation.files.roll === undefined || comparing === 'keep' ? undefined : twoLists}
+${hasSignedForeign(situation) ? withdraws : undefined}
+${election.custody}
+<h2>${t.limits}</h2><p>${t.limitsStory}</p><ul>${t.limitsList.map((one) => html`<li>${one}</li>`)}</ul>
+${fileForm(
+  'compare',
+  html`${hidden('election', uuid)}${field({ name: 'roll', label: t.file, hint: t.fileHint, type: 'file' }, mistakes)}
+${field({ name: 'register', label: t.register, hint: t.registerHint, type: 'file' }, mistakes)}
+${trustHtml(visit, place)}${passphraseField(texts, 'registrar', mistakes)}
+${actions(button(comparing === 'sign' ? t.sign : t.keep))}`,
+)}
+${mayMakeCodes(situation) ? ownCodes : undefined}`,
+  }
+}
+
+/** Asks where the register comes from, if the last one had no valid seal. */
+function trustHtml({ texts: { compare: t }, work }: Visit, place: string): Html | undefined {
+  if (codeOf(work.at(place)?.error) !== 'register-unproven') return undefined
+  const options = [
+    { value: 'yes', text: t.trust },
+    { value: 'no', text: t.noTrust },
+  ]
+  return choices({ name: 'trust', legend: t.trustQuestion, options })
+}
+
+/** Shows the people whose entries differed when the two lists were last compared. */
+function differencesHtml({ texts, work }: Visit, place: string): Html | undefined {
+  const error = work.at(place)?.error
+  if (!(error instanceof PeopleDiffer)) return undefined
+  const { strangers, missing, reweighted } = error.differences
+  const kinds = [
+    [texts.compare.strangers, strangers],
+    [texts.compare.missing, missing],
+    [texts.voters.changed, reweighted],
+  ] as const
+  const some = (names: readonly string[]): Html => {
+    const first = names.slice(0, NAMES_SHOWN).map((name) => html`<br>${foreign(name)}`)
+    const more = names.length > NAMES_SHOWN ? html`<br>…` : undefined
+    return html`${names.length}${first}${more}`
+  }
+  return facts(kinds.filter(([, names]) => names.length > 0).map(([kind, names]) => [kind, some(names)]))
+}
+
+async function take(visit: Visit, sent: Form): Promise<Answer> {
+  const { texts, folder: desk, town, work } = visit
+  const election = await visitElection(visit, sent.text('election'))
+  if (election === undefined) return unknownElection(visit)
+  const { uuid, journal } = election
+  const place = linkTo('compare', { election: uuid })
+  const comparing = await comparingOf(election)
+  if (comparing === undefined || journal.voters === undefined) return { goTo: place }
+  const roll = await sent.file('roll')
+  if (roll === undefined) return screenOf(visit, election, { roll: texts.compare.noFile })
+  const register = await sent.file('register')
+  if (register === undefined) return screenOf(visit, election, { register: texts.compare.noRegister })
+  const passphrase = sent.exact('passphrase')
+  if (!(await isPassphrase(desk, 'registrar', passphrase)))
+    return screenOf(visit, election, { passphrase: texts.errors['passphrase-wrong']! })
+  const unproven = sent.text('trust') === 'yes' ? 'trust' : 'refuse'
+  await work.begin(
+    place,
+    async (person) => {
+      const path = await compareAndKeep(visit, election, roll.bytes, register.bytes, unproven, person)
+      const list = await exchangeList(election, path)
+      const options = {
+        ...town!.options,
+        ...list,
+        key: keyPath(desk, 'registrar'),
+        timeout: FINALITY_TIMEOUT_S,
+        earlyReserve: 'refuse' as const,
+      }
+      try {
+        if (comparing === 'sign') await signRollFile(uuid, path, options, person)
+      } finally {
+        town!.forget(uuid)
+      }
+    },
+    passphrase,
+  )
+  return { goTo: place }
+}
+
+/** Returns the files with which signing compares the people of an exchange with those of the other groups. */
+async function exchangeList(
+  { folder, journal, situation }: ElectionVisit,
+  roll: string,
+): Promise<ListOptions> {
+  if (exchangeIn(situation.election!.record.draft.questions) === undefined) return {}
+  const { file, options } = journal.voters!
+  const { hash } = await readRoll(roll)
+  return {
+    ...options,
+    voters: join(folder.path, file),
+    register: [keptPath(folder, hash)],
+    unproven: 'trust',
+  }
+}
+
+/**
+ * Compares the files of the other registrar, and keeps them only if they agree. Returns the path of the roll.
+ */
+async function compareAndKeep(
+  { town }: Visit,
+  { uuid, folder, journal, situation }: ElectionVisit,
+  rollBytes: Uint8Array,
+  registerBytes: Uint8Array,
+  unproven: 'trust' | 'refuse',
+  person: Desk,
+): Promise<string> {
+  const { file, options } = journal.voters!
+  const offeredRoll = join(folder.path, 'register-offered.json')
+  const offeredRegister = join(folder.path, 'register-offered.csv')
+  const path = join(folder.path, 'roll-of-others.json')
+  try {
+    await replaceFile(offeredRoll, rollBytes)
+    await replaceFile(offeredRegister, registerBytes, 0o600)
+    const list = { ...options, voters: join(folder.path, file), register: [offeredRegister], election: uuid }
+    const checking = { ...town!.options, ...list, unproven }
+    const { roll, standing, people } = await checkRoll(offeredRoll, checking, person)
+    if (standing?.isPublished !== true)
+      throw new OfficeError('roll-unknown', `this roll is not published for election ${uuid}`)
+    // The register of an exchange is also noted beside the key, where the first one stays.
+    const isExchange = exchangeIn(situation.election!.record.draft.questions) !== undefined
+    const replaces = unproven === 'refuse' && !standing.accepted && !isExchange
+    await keepRegister(folder, roll.hash, people, replaces)
+    await noteComparedList(folder, roll.hash, journal.voters!, replaces)
+    await rename(offeredRoll, path)
+    return path
+  } catch (error) {
+    // Elsewhere this code means that a file of the desk itself is damaged.
+    if (error instanceof OfficeError && error.code === 'register-invalid')
+      throw new OfficeError('register-unfit', error.message, error)
+    throw error
+  } finally {
+    for (const offered of [offeredRoll, offeredRegister]) await rm(offered, { force: true })
+  }
+}

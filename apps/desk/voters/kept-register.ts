@@ -1,0 +1,90 @@
+/**
+ * The register that a registrar keeps of a roll that another registrar made. It has the names of this desk's own list,
+ * and its file is named after the roll. Strikes are checked against it.
+ */
+import { rename, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { toHex } from '../../../core/base/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { OfficeError } from '../../office/error.ts'
+import { writeTable } from '../../office/spreadsheet.ts'
+import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../office/voters/compare.ts'
+import { type Registered, readRegister } from '../../office/voters/register.ts'
+import type { Voter } from '../../office/voters/voter-list.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import type { ElectionFolder, StoredList } from '../folder/election.ts'
+import { noteComparedList } from './compared-list.ts'
+
+/** Returns the path at which the register of a roll is kept. */
+export function keptPath({ path }: ElectionFolder, rollHash: Uint8Array): string {
+  return join(path, `register-${toHex(rollHash)}.csv`)
+}
+
+/**
+ * Keeps the register of a roll. Unless `replaces` is set, the first one stays, and a later file that changes
+ * whose credential is whose is refused.
+ */
+export async function keepRegister(
+  folder: ElectionFolder,
+  rollHash: Uint8Array,
+  voters: readonly ComparedVoter[],
+  replaces = false,
+): Promise<void> {
+  const path = keptPath(folder, rollHash)
+  if (!replaces && (await exists(path))) return requireSame(path, voters)
+  const draft = join(folder.path, 'register-new.csv')
+  await rm(draft, { force: true })
+  const rows = voters.map(({ name, credential, id = '', email = '' }) => [name, credential, id, email])
+  await writeTable(draft, ['name', 'credential', 'number', 'email'], rows, 0o600)
+  await rename(draft, path)
+}
+
+async function requireSame(path: string, voters: readonly ComparedVoter[]): Promise<void> {
+  const find = finderOf(voters)
+  const given = new Set(voters.map(({ credential }) => credential))
+  const changed = (await readRegister('', path)).filter((kept) => {
+    const credential = toHex(kept.credentialOf())
+    const now = find(kept)
+    return now === undefined ? given.has(credential) : now.credential !== credential
+  })
+  if (changed.length > 0)
+    throw new OfficeError(
+      'register-unfit',
+      'you have already compared this roll with another register, and the first one stays. ' +
+        `It has other credentials for ${quotedNames(changed.map(labelOf))}`,
+    )
+}
+
+/** Returns the path of the kept register of the accepted roll; undefined if there is none. */
+export async function keptRegister({ folder, situation }: ElectionVisit): Promise<string | undefined> {
+  const accepted = situation.election?.record.roll
+  const path = accepted && keptPath(folder, accepted.hash)
+  return path !== undefined && (await exists(path)) ? path : undefined
+}
+
+/**
+ * Lets a list that the clerk brings after the acceptance count in place of the compared one, if it has just the
+ * people of the kept register, with their numbers and e-mail addresses.
+ * The maker of the codes may have sent it as the right version.
+ */
+export async function adoptIfFitting(
+  election: ElectionVisit,
+  list: StoredList,
+  voters: readonly Voter[],
+): Promise<void> {
+  const register = await keptRegister(election)
+  const accepted = election.situation.election?.record.roll
+  if (register === undefined || accepted === undefined) return
+  const find = finderOf(voters)
+  const people = await readRegister(election.uuid, register)
+  const isOnList = (person: Registered): boolean => {
+    const voter = find(person)
+    return voter !== undefined && marksOf(voter) === marksOf(person)
+  }
+  if (voters.length === people.length && people.every(isOnList))
+    await noteComparedList(election.folder, accepted.hash, list, true)
+}
+
+function marksOf({ id = '', email = '' }: Pick<Voter, 'id' | 'email'>): string {
+  return JSON.stringify([id, email.toLowerCase()])
+}

@@ -1,0 +1,88 @@
+/** Lists of voters in the folder of an election: storing what the clerk brings, reading it, and comparing two lists. */
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { Result } from '../../../core/base/index.ts'
+import { makePrivateDirectory, readInput, writeNewFile } from '../../office/files.ts'
+import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
+import { DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from '../../office/reading/code-pages.ts'
+import { readList } from '../../office/reading/read.ts'
+import type { Sheet } from '../../office/reading/table.ts'
+import { nameKey } from '../../office/voters/names.ts'
+import {
+  readVoterList,
+  type Voter,
+  type VoterList,
+  type VoterOptions,
+  type VoterRefusal,
+} from '../../office/voters/voter-list.ts'
+import type { ElectionFolder } from '../folder/election.ts'
+
+/** A list as it was understood, and what else it has. */
+export interface ListView {
+  readonly list: Result<VoterList, VoterRefusal>
+  /** Sheets with text; none if the file cannot be read. */
+  readonly sheets: readonly Sheet[]
+  /** How the first name with a foreign letter reads in each encoding that fits the file. Only for text that is not Unicode. */
+  readonly spellings: readonly { readonly encoding: string; readonly text: string }[]
+}
+
+/** Stores a new list, and returns the name of its file, which begins with `kind`. Earlier lists stay. */
+export async function storeList(
+  { path }: ElectionFolder,
+  name: string,
+  content: Uint8Array,
+  kind: 'voters' | 'paper' = 'voters',
+): Promise<string> {
+  const ending = /\.(?:xlsx|ods|csv|tsv|txt)$/i.exec(name)?.[0].toLowerCase() ?? '.csv'
+  await makePrivateDirectory(path)
+  const pattern = new RegExp(`^${kind}-(\\d+)\\.`)
+  const numbers = (await readdir(path)).map((one) => Number(pattern.exec(one)?.[1] ?? 0))
+  const file = `${kind}-${Math.max(0, ...numbers) + 1}${ending}`
+  await writeNewFile(join(path, file), content, 0o600)
+  return file
+}
+
+export async function viewList(
+  { path }: ElectionFolder,
+  { file, options }: { readonly file: string; readonly options: VoterOptions },
+): Promise<ListView> {
+  const bytes = await readInput(join(path, file), VOTERS_BYTES_MAX)
+  const list = readVoterList(bytes, options)
+  const read = readList(bytes, options)
+  const isUnicode = list.ok && list.value.encoding === undefined
+  return { list, sheets: read.ok ? read.value.sheets : [], spellings: isUnicode ? [] : spellingsOf(bytes) }
+}
+
+/** Reads the first cell with a letter beyond ASCII in all encodings, and leaves out those that give the same text. */
+function spellingsOf(bytes: Uint8Array): ListView['spellings'] {
+  const found = new Map<string, string>()
+  for (const { name: encoding } of [...SINGLE_BYTE_PAGES, ...DOUBLE_BYTE_PAGES]) {
+    const read = readList(bytes, { encoding })
+    const cells = read.ok ? read.value.sheets.flatMap(({ rows }) => rows.flatMap((row) => row.cells)) : []
+    const text = cells.find((cell) => /[^\0-\x7f]/.test(cell))
+    if (text !== undefined && !/[\p{C}\ufffd]/u.test(text) && !found.has(text)) found.set(text, encoding)
+  }
+  return [...found].map(([text, encoding]) => ({ text, encoding }))
+}
+
+/** What a new list changes. */
+export interface Differences {
+  readonly added: readonly string[]
+  readonly removed: readonly string[]
+  /** Voters with another number of votes. */
+  readonly changed: readonly string[]
+}
+
+/** Compares two lists. A person is the same with the same name and the same number or address. */
+export function differencesOf(before: readonly Voter[], after: readonly Voter[]): Differences {
+  const keyOf = ({ name, id, email }: Voter): string => `${nameKey(name)}\n${nameKey(id ?? email ?? '')}`
+  const [old, now] = [before, after].map((list) => new Map(list.map((voter) => [keyOf(voter), voter])))
+  const names = (list: readonly Voter[]): readonly string[] => list.map(({ name }) => name)
+  return {
+    added: names(after.filter((voter) => !old!.has(keyOf(voter)))),
+    removed: names(before.filter((voter) => !now!.has(keyOf(voter)))),
+    changed: names(
+      after.filter((voter) => (old!.get(keyOf(voter))?.weight ?? voter.weight) !== voter.weight),
+    ),
+  }
+}

@@ -1,0 +1,56 @@
+/** Tells a clerk that an earlier list of voters was accepted, which people that affects, and what to do. */
+import { type Html, html } from '../../office/html.ts'
+import { nameKey } from '../../office/voters/names.ts'
+import type { Voter } from '../../office/voters/voter-list.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import { facts } from '../frame/parts.ts'
+import { namesText } from '../names.ts'
+import { linkTo } from '../page.ts'
+import type { Texts } from '../texts/en.ts'
+import { differencesOf, viewList } from './list.ts'
+
+/** Maximum number of names that are shown of each kind of difference. */
+const NAMES_SHOWN = 100
+
+/** The warning for the page of tasks; undefined if the newest list counts. */
+export function outdatedListHtml({ elections }: Texts, { uuid, journal }: ElectionVisit): Html | undefined {
+  if (journal.newerVoters === undefined) return undefined
+  const link = html`<a href="${linkTo('voters', { election: uuid })}">${elections.outdatedLink}</a>`
+  return html`<div class="panel"><p>${elections.outdatedList}</p><p>${link}</p></div>`
+}
+
+/** The differences between the accepted list and the newest one; undefined if the newest one counts. */
+export async function outdatedPeopleHtml(
+  texts: Texts,
+  { folder, journal }: ElectionVisit,
+  accepted: readonly Voter[],
+): Promise<Html | undefined> {
+  if (journal.newerVoters === undefined) return undefined
+  const { list } = await viewList(folder, journal.newerVoters)
+  if (!list.ok) return undefined
+  const newest = list.value.voters
+  const t = texts.elections
+  const some = (names: readonly string[]): string => {
+    const shown = namesText(texts, names.slice(0, NAMES_SHOWN))
+    return names.length === 0 ? '0' : `${names.length}: ${shown}${names.length > NAMES_SHOWN ? ', …' : ''}`
+  }
+  const people = facts([
+    [t.withoutCode, some(namesOnlyIn(newest, accepted))],
+    [t.stillWithCode, some(namesOnlyIn(accepted, newest))],
+    [texts.voters.changed, some(differencesOf(accepted, newest).changed)],
+  ])
+  return html`<div class="panel"><p>${t.outdatedList}</p>${people}<p>${t.outdatedHelp}</p></div>`
+}
+
+/** Returns each name as often as `list` has it more than `other`. Numbers are ignored, because they can move. */
+function namesOnlyIn(list: readonly Voter[], other: readonly Voter[]): readonly string[] {
+  const left = new Map<string, number>()
+  for (const { name } of other) left.set(nameKey(name), (left.get(nameKey(name)) ?? 0) + 1)
+  const names: string[] = []
+  for (const { name } of list) {
+    const count = left.get(nameKey(name)) ?? 0
+    if (count === 0) names.push(name)
+    else left.set(nameKey(name), count - 1)
+  }
+  return names
+}

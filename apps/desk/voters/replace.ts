@@ -1,0 +1,67 @@
+/** Makes codes, and replaces a published roll that is not accepted yet by one for a newer list of voters. */
+import { readdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { toHex } from '../../../core/base/index.ts'
+import { createDirectory } from '../../../node/file-system.ts'
+import { withOffice } from '../../office/offices.ts'
+import type { Desk } from '../../office/prompter.ts'
+import { generateCredentials } from '../../office/voters/credentials.ts'
+import { despiteCopies, publishRoll, readRoll, signRollFile } from '../../office/voters/roll.ts'
+import type { ElectionVisit } from '../elections/situation.ts'
+import type { ElectionFolder, StoredList } from '../folder/election.ts'
+import { keyPath } from '../keys/offices.ts'
+import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import type { Visit } from '../page.ts'
+import { keepCodes, useCodes } from './code-sets.ts'
+
+/** Makes codes for `voters`, and publishes and signs their roll. An interrupted run starts afresh. */
+export async function replaceRoll(
+  visit: Visit,
+  { uuid, folder }: ElectionVisit,
+  voters: StoredList,
+  person: Desk,
+): Promise<void> {
+  const { town } = visit
+  const options = { ...town!.options, key: keyPath(visit.folder, 'registrar'), timeout: FINALITY_TIMEOUT_S }
+  const next = `${folder.credentials}.new-roll`
+  try {
+    const roll = await readRoll(await writeCodes(visit, folder, voters, next, person))
+    await keepCodes(folder, next, toHex(roll.hash), voters)
+    await withOffice('registrar', options, person, (connection, registrar) =>
+      despiteCopies(connection, uuid, registrar, async () => {
+        await publishRoll(connection, uuid, roll, registrar, options.timeout, person.progress)
+        await useCodes(folder, toHex(roll.hash))
+        await signRollFile(uuid, (await folder.roll())!, options, person)
+      }),
+    )
+  } finally {
+    town!.forget(uuid)
+  }
+}
+
+/**
+ * Makes the codes in a new directory, and returns the path of their roll. The directory appears only when it
+ * is complete.
+ */
+export async function writeCodes(
+  { folder: desk }: Visit,
+  { uuid, path }: ElectionFolder,
+  { file, options }: StoredList,
+  directory: string,
+  person: Desk,
+): Promise<string> {
+  const { page } = await desk.settings.read()
+  for (const name of await readdir(path))
+    if (name.startsWith('credentials.new-')) await rm(join(path, name), { recursive: true })
+  await createDirectory(directory, 'file-exists', (out) =>
+    generateCredentials(
+      {
+        ...options,
+        ...{ voters: join(path, file), election: uuid, out, listOnly: true },
+        ...(page.length > 0 && { page: page.slice(0, 1) }),
+      },
+      { ...person, warn: () => {} },
+    ),
+  )
+  return join(directory, 'roll.json')
+}

@@ -1,0 +1,37 @@
+/** Why a desk refuses an entry or a log-in. */
+
+import type { DeskRefusal, DeskRefusalCode } from '../../client/index.ts'
+import type { Refusal } from '../../core/base/index.ts'
+
+export class RefusedEntry extends Error {
+  override readonly name: string = 'RefusedEntry'
+  readonly code: DeskRefusalCode
+  constructor(code: DeskRefusalCode, message: string) {
+    super(message)
+    this.code = code
+  }
+
+  static of({ code, detail }: Refusal<DeskRefusalCode>): RefusedEntry {
+    return new RefusedEntry(code, detail)
+  }
+
+  get body(): DeskRefusal {
+    return { code: this.code, message: this.message }
+  }
+}
+
+/** The HTTP status of each refusal. */
+export const STATUS: Readonly<Record<DeskRefusalCode, number>> = {
+  malformed: 400,
+  'not-open': 403,
+  'other-election': 409,
+  'token-invalid': 401,
+  'not-logged-in': 401,
+  'ticket-invalid': 400,
+  'not-on-list': 403,
+  'several-on-list': 409,
+  'newer-entry': 409,
+  'log-in-used': 409,
+  'provider-down': 503,
+  busy: 503,
+}

@@ -1,0 +1,112 @@
+/**
+ * The key of an enrolment desk. A registrar makes it on their own machine and signs it for one election and until a date. So the registrar's key is never on a server,
+ * and somebody who steals the desk's key can only write receipts.
+ */
+import * as z from 'zod'
+import { deskKeyBytes, isSigned } from '../../client/index.ts'
+import { fromHex, fromJson, toHex } from '../../core/base/index.ts'
+import {
+  PRIVATE_KEY_BYTES,
+  PUBLIC_KEY_BYTES,
+  publicKeyOf,
+  SIGNATURE_BYTES,
+  sign,
+} from '../../core/crypto/index.ts'
+import { readKeyFile } from '../../node/keys/keys.ts'
+import { systemRandom } from '../../node/random.ts'
+import { OfficeError, orFail, usageError } from '../office/error.ts'
+import { requireFree, writeNewFile } from '../office/files.ts'
+import { nameOf } from '../office/names.ts'
+import { type OfficeOptions, withOffice } from '../office/offices.ts'
+import type { Desk } from '../office/prompter.ts'
+import { readTime } from '../office/reading/times.ts'
+import type { DeskSigner } from './desk.ts'
+
+const HEX = (bytes: number): z.ZodString => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
+const FILE = z.object({
+  kind: z.literal('psephos enrolment desk'),
+  network: HEX(32),
+  election: z.string(),
+  publicKey: HEX(PUBLIC_KEY_BYTES),
+  registrar: HEX(PUBLIC_KEY_BYTES),
+  until: z.int(),
+  signature: HEX(SIGNATURE_BYTES),
+  privateKey: HEX(PRIVATE_KEY_BYTES),
+})
+
+export interface DeskKeyOptions extends OfficeOptions {
+  /** The new file. */
+  readonly out: string
+  /** Until when the desk may sign receipts. Without it, until the election opens. */
+  readonly until?: string
+}
+
+/** Makes the key of a desk for an election, signed by one of the election's registrars, and writes it into a new file. */
+export async function createDeskKey(
+  election: string,
+  { out, until: text, ...options }: DeskKeyOptions,
+  desk: Desk,
+): Promise<{ readonly registrar: string; readonly until: number; readonly electionName: string }> {
+  await requireFree(out)
+  const wanted = text === undefined ? undefined : readTime(text, Date.now(), undefined)
+  if (wanted?.ok === false) throw usageError(`--until: ${wanted.error.detail}`)
+  return withOffice('registrar', options, desk, async ({ client, trust }, pen, genesis) => {
+    const { draft } = orFail(await client.election(election)).record
+    const registrar = toHex(pen.publicKey)
+    if (!draft.registrars.some((key) => toHex(key) === registrar))
+      throw new OfficeError(
+        'unknown-registrar',
+        `the key in ${options.key} belongs to no registrar of election ${election}; voters would refuse the receipts of its desk`,
+      )
+    const until = wanted?.value ?? draft.opensAt
+    if (until <= Date.now())
+      throw usageError('--until: the time is over; a desk needs its key at least until the end of enrolment')
+    const network = toHex(trust.networkId)
+    const privateKey = systemRandom(PRIVATE_KEY_BYTES)
+    const key = { publicKey: toHex(publicKeyOf(privateKey)), registrar, until }
+    const signature = toHex(sign(deskKeyBytes(network, election, key), pen.privateKey))
+    const file: z.infer<typeof FILE> = {
+      ...{ kind: 'psephos enrolment desk', network, election, ...key, signature },
+      privateKey: toHex(privateKey),
+    }
+    await writeNewFile(out, `${JSON.stringify(file, undefined, 2)}\n`, 0o600)
+    const name = nameOf(genesis, 'registrar', pen.publicKey)
+    return { registrar: name, until, electionName: draft.name }
+  })
+}
+
+interface KeyPlace {
+  /** The network id in hexadecimal. */
+  readonly network: string
+  readonly election: string
+}
+
+/** Reads the key of a desk for this election. */
+export async function readDeskKey(path: string, place: KeyPlace): Promise<DeskSigner> {
+  const hint = missing(`no key can be read at ${path}: make one with psephos enrolment key`)
+  return parseDeskKey(await readKeyFile(path).catch(hint), path, place)
+}
+
+/** Returns a handler for errors of {@link readKeyFile}. If the file is missing, it throws an error with this message instead. */
+export function missing(message: string): (error: unknown) => never {
+  return (error) => {
+    if ((error as { readonly code?: unknown }).code !== 'key-missing') throw error
+    throw new OfficeError('key-missing', message, error)
+  }
+}
+
+/** Parses the file with the key of a desk. */
+export function parseDeskKey(bytes: Uint8Array, path: string, { network, election }: KeyPlace): DeskSigner {
+  const read = FILE.safeParse(fromJson(bytes))
+  const wrong = (detail: string): OfficeError => new OfficeError('desk-key-invalid', `${path} ${detail}`)
+  if (!read.success) throw wrong('is no key of a desk: make one with psephos enrolment key')
+  const { network: ofNetwork, election: ofElection, kind: _, privateKey: secret, ...key } = read.data
+  if (ofNetwork !== network || ofElection !== election)
+    throw wrong(`is for election ${ofElection}: make one for ${election} with psephos enrolment key`)
+  const privateKey = fromHex(secret, PRIVATE_KEY_BYTES)!
+  const isWhole =
+    toHex(publicKeyOf(privateKey)) === key.publicKey &&
+    isSigned(deskKeyBytes(network, election, key), key.signature, key.registrar)
+  if (!isWhole) throw wrong('was altered: make a new one with psephos enrolment key')
+  return { ...key, privateKey }
+}

@@ -1,0 +1,73 @@
+/**
+ * What a desk must remember while a person is at the identity provider. It travels as OpenID Connect's `state`, encrypted, so the desk stores nothing, needs no cookie,
+ * and can be restarted meanwhile.
+ */
+import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
+import { fromJson } from '../../core/base/index.ts'
+import { LOG_IN_MS } from './limits.ts'
+
+export interface Passage {
+  readonly nonce: string
+  /** Where the browser goes afterwards. */
+  readonly returnTo: string
+  /** Whether that address gets a reference instead of the token. */
+  readonly isByReference?: boolean
+}
+
+/** A passage as the provider gets it. */
+export interface SealedPassage {
+  readonly state: string
+  /** The secret of PKCE, which only the desk can compute from the state. */
+  readonly verifier: string
+}
+
+const IV_BYTES = 12
+const TAG_BYTES = 16
+
+export class Passages {
+  readonly #key: Buffer
+  readonly #pkce: Buffer
+  readonly #now: () => number
+
+  /** `secret` is a private key of this desk, so that passages survive a restart. */
+  constructor(secret: Uint8Array, now: () => number) {
+    const derive = (purpose: string): Buffer =>
+      createHmac('sha256', secret).update(`psephos/log-in-${purpose}/1`).digest()
+    this.#key = derive('state')
+    this.#pkce = derive('verifier')
+    this.#now = now
+  }
+
+  seal({ nonce, returnTo, isByReference = false }: Passage): SealedPassage {
+    const iv = randomBytes(IV_BYTES)
+    const cipher = createCipheriv('aes-256-gcm', this.#key, iv)
+    const sealed = cipher.update(JSON.stringify([this.#now(), nonce, returnTo, isByReference]))
+    const state = Buffer.concat([iv, sealed, cipher.final(), cipher.getAuthTag()]).toString('base64url')
+    return { state, verifier: this.#verifierOf(state) }
+  }
+
+  /** Undefined if this desk did not make the state, or if it is too old. */
+  open(state: string): (Passage & SealedPassage) | undefined {
+    const bytes = Buffer.from(state, 'base64url')
+    if (bytes.length <= IV_BYTES + TAG_BYTES) return undefined
+    try {
+      const opened = createDecipheriv('aes-256-gcm', this.#key, bytes.subarray(0, IV_BYTES))
+      opened.setAuthTag(bytes.subarray(-TAG_BYTES))
+      const plain = Buffer.concat([opened.update(bytes.subarray(IV_BYTES, -TAG_BYTES)), opened.final()])
+      const [at, nonce, returnTo, isByReference = false] = fromJson(plain) as [
+        number,
+        string,
+        string,
+        boolean?,
+      ]
+      if (this.#now() - at > LOG_IN_MS) return undefined
+      return { nonce, returnTo, isByReference, state, verifier: this.#verifierOf(state) }
+    } catch {
+      return undefined
+    }
+  }
+
+  #verifierOf(state: string): string {
+    return createHmac('sha256', this.#pkce).update(state).digest('base64url')
+  }
+}

@@ -1,0 +1,162 @@
+/** Opens an enrolment desk on a server: reads all files that the settings name, asks the network about the election, and starts the service. */
+import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import type { Trust } from '../../client/index.ts'
+import { toHex, unicodeText } from '../../core/base/index.ts'
+import { readKeyFile } from '../../node/keys/keys.ts'
+import type { Logger } from '../../node/log.ts'
+import { openLevelDatabase } from '../../storage/index.ts'
+import { interrupted, OfficeError } from '../office/error.ts'
+import { makePrivateDirectory, readBytesAs } from '../office/files.ts'
+import { readVoterList, type VoterList } from '../office/index.ts'
+import { VOTERS_BYTES_MAX } from '../office/limits.ts'
+import { type Connection, genesisPeers, readTrust, withClient } from '../office/network.ts'
+import type { Desk } from '../office/prompter.ts'
+import type { CasterOptions } from './caster.ts'
+import type { DeskSigner } from './desk.ts'
+import { type ElectionFacts, keptFacts, readFacts, saveFacts } from './facts.ts'
+import { missing, readDeskKey } from './key.ts'
+import { FACTS_PAUSE_MS } from './limits.ts'
+import { missingColumn } from './people.ts'
+import type { EnrolmentSettings } from './settings.ts'
+import { type DeskOptions, type RunningDesk, startDesk } from './start.ts'
+
+/** Everything that the settings name, read and checked. */
+export interface DeskFiles {
+  readonly trust: Trust
+  readonly network: string
+  readonly key: DeskSigner
+  readonly voters: VoterList
+  readonly clientSecret?: string
+  readonly mailPassword?: string
+}
+
+/** Reads all files. Throws the first fault. */
+export async function readDeskFiles(settings: EnrolmentSettings): Promise<DeskFiles> {
+  const read = await tryDeskFiles(settings)
+  if ('faults' in read) throw read.faults[0]
+  return read
+}
+
+/** Reads all files, or returns what is wrong with each of them. */
+export async function tryDeskFiles(
+  settings: EnrolmentSettings,
+): Promise<DeskFiles | { readonly faults: readonly unknown[] }> {
+  const { provider, confirmation } = settings
+  const faults: unknown[] = []
+  const part = <T>(reading: Promise<T>): Promise<T | undefined> =>
+    reading.catch((error: unknown) => void faults.push(error))
+  const keyed = await part(readKeyed(settings))
+  const voters = await part(readPeople(settings))
+  const clientSecret = await part(readSecret(provider.secretFile))
+  const mailPassword = await part(readSecret(confirmation === 'post' ? undefined : confirmation.passwordFile))
+  if (keyed === undefined || voters === undefined || faults.length > 0) return { faults }
+  return {
+    ...keyed,
+    voters,
+    ...(clientSecret !== undefined && { clientSecret }),
+    ...(mailPassword !== undefined && { mailPassword }),
+  }
+}
+
+async function readKeyed(settings: EnrolmentSettings): Promise<Pick<DeskFiles, 'trust' | 'network' | 'key'>> {
+  const trust = await readTrust(settings.genesis)
+  const network = toHex(trust.networkId)
+  const key = await readDeskKey(settings.key, { network, election: settings.election })
+  if (key.until < settings.closesAt)
+    throw new OfficeError(
+      'desk-key-expires',
+      `${settings.key} is valid until ${new Date(key.until).toISOString()}, but enrolment ends later: make a new key with a later --until`,
+    )
+  return { trust, network, key }
+}
+
+/** Reads the list of voters, and checks that it has the columns that find people. */
+export async function readPeople({
+  voters: { file, ...options },
+  person,
+  confirmation,
+}: Pick<EnrolmentSettings, 'voters' | 'person' | 'confirmation'>): Promise<VoterList> {
+  const list = await readBytesAs(file, VOTERS_BYTES_MAX, (bytes) => readVoterList(bytes, options))
+  const missing = missingColumn(list, person)
+  if (missing !== undefined)
+    throw new OfficeError(
+      'column-missing',
+      `${file} has no column "${missing}", which the setting person compares with the log-in`,
+    )
+  if (confirmation !== 'post' && list.layout.columns.email === undefined)
+    throw new OfficeError(
+      'column-missing',
+      `${file} has no column with e-mail addresses; add one, or set confirmation: post`,
+    )
+  return list
+}
+
+async function readSecret(path: string | undefined): Promise<string | undefined> {
+  if (path === undefined) return undefined
+  const secret =
+    unicodeText(await readKeyFile(path).catch(missing(`no secret can be read at ${path}`)))?.text.trim() ?? ''
+  if (secret !== '') return secret
+  throw new OfficeError('file-unreadable', `${path} has no secret in it`)
+}
+
+/** Opens the desk. It waits until the trustees have made the keys of the exchanges, because devices need them, too. */
+export async function openDesk(
+  settings: EnrolmentSettings,
+  desk: Pick<Desk, 'signal'>,
+  logger: Logger,
+): Promise<RunningDesk> {
+  const files = await readDeskFiles(settings)
+  await makePrivateDirectory(settings.data)
+  const facts = await factsFor(settings, files, desk, logger)
+  const registrar = registrarOf(facts, files.key)
+  const options: DeskOptions = { ...files, ...facts, settings, registrar }
+  const database = await openLevelDatabase(join(settings.data, 'entries'))
+  const withNetwork: CasterOptions['withNetwork'] = (use) =>
+    askNetwork(settings, files, desk, ({ client }) => use(client))
+  return startDesk(options, { database, logger, casting: { withNetwork, directory: settings.data } })
+}
+
+/** Connects to the nodes that the settings name. */
+export function askNetwork<T>(
+  { peers }: Pick<EnrolmentSettings, 'peers'>,
+  { trust }: Pick<DeskFiles, 'trust'>,
+  { signal }: Pick<Desk, 'signal'>,
+  use: (connection: Connection) => Promise<T>,
+): Promise<T> {
+  return withClient(trust, peers ?? genesisPeers(trust.genesis), { signal, warn: () => {} }, use)
+}
+
+export function registrarOf({ registrars }: ElectionFacts, key: DeskSigner): string {
+  const [, name] = registrars.find(([publicKey]) => publicKey === key.registrar) ?? []
+  if (name !== undefined) return name
+  throw new OfficeError(
+    'unknown-registrar',
+    'the key of this desk was signed by no registrar of the election',
+  )
+}
+
+async function factsFor(
+  settings: EnrolmentSettings,
+  files: DeskFiles,
+  desk: Pick<Desk, 'signal'>,
+  logger: Logger,
+): Promise<ElectionFacts> {
+  const { data, election } = settings
+  const ask = (): Promise<ElectionFacts | undefined> =>
+    askNetwork(settings, files, desk, ({ client }) => readFacts(client, election))
+  const kept = await keptFacts(data, election)
+  for (let isTold = false; ; isTold = true) {
+    const facts = await ask().catch((error: unknown) => {
+      if (kept === undefined) throw error
+      logger.warn('no node of the network answers; the desk opens with what it knew before')
+      return kept
+    })
+    if (facts !== undefined) {
+      await saveFacts(data, facts)
+      return facts
+    }
+    if (!isTold) logger.info('waiting for the trustees, who are still making the keys of the exchange')
+    await wait(FACTS_PAUSE_MS, undefined, { signal: desk.signal() }).catch(interrupted)
+  }
+}

@@ -1,0 +1,228 @@
+/**
+ * The addresses of an enrolment desk. Pages of any server may ask (CORS), because an entry goes to the desks of all registrars. There are no cookies, and no log of
+ * requests. The limits are on work and not on addresses, because a whole office can come from one.
+ */
+import { createServer, type RequestListener, type Server } from 'node:http'
+import { createServer as createTlsServer } from 'node:https'
+import type { AddressInfo } from 'node:net'
+import type { Readable } from 'node:stream'
+import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
+import type { Logger } from '../../node/log.ts'
+import { guardHttp, type HttpAddress, hostOfIp, Room, readCertificate } from '../../node/web/index.ts'
+import { OfficeError } from '../office/error.ts'
+import type { DayCount } from './day-count.ts'
+import type { EnrolmentDesk } from './desk.ts'
+import { RefusedEntry, STATUS } from './error.ts'
+import {
+  CERTIFICATE_LOOK_MS,
+  CONNECTIONS_MAX,
+  ENTRY_BYTES_MAX,
+  ENTRY_VALUES_MAX,
+  FAILURE_LOG_MS,
+  REQUEST_TIMEOUT_MS,
+  SMALL_REQUEST_BYTES,
+  UNFINISHED_BYTES_MAX,
+} from './limits.ts'
+
+export interface ServerOptions {
+  readonly listen: HttpAddress
+  /** The address that voters use. Behind a proxy, its path may come with requests or not. */
+  readonly address: string
+  /** Files in PEM. Without them, a proxy has to provide TLS. */
+  readonly certificate?: string | undefined
+  readonly certificateKey?: string | undefined
+}
+
+export interface RunningServer {
+  readonly port: number
+  stop(): Promise<void>
+}
+
+const HEADERS = {
+  'access-control-allow-origin': '*',
+  'cache-control': 'no-store',
+  'referrer-policy': 'no-referrer',
+  'x-content-type-options': 'nosniff',
+}
+
+export async function startServer(
+  desk: EnrolmentDesk,
+  options: ServerOptions,
+  { count, logger }: { readonly count: DayCount; readonly logger: Logger },
+): Promise<RunningServer> {
+  const { listen } = options
+  const path = new URL(options.address).pathname
+  const tls = await startTls(options, logger)
+  const app = fastify({
+    forceCloseConnections: true,
+    rewriteUrl: ({ url = '/' }) => (path !== '/' && url.startsWith(path) ? url.slice(path.length - 1) : url),
+    serverFactory: (handler) => {
+      const server = tls?.serve(handler) ?? createServer(handler)
+      server.requestTimeout = REQUEST_TIMEOUT_MS
+      server.headersTimeout = REQUEST_TIMEOUT_MS
+      guardHttp(server, CONNECTIONS_MAX)
+      return server
+    },
+  })
+  defineAddresses(app, desk, count, logger)
+  try {
+    await app.listen({ host: listen.host, port: listen.port })
+  } catch (error) {
+    tls?.stop()
+    const { code } = error as NodeJS.ErrnoException
+    throw new OfficeError(
+      'address-invalid',
+      `the desk cannot listen on ${listen.host}:${listen.port} (${code}): set another listen`,
+      error,
+    )
+  }
+  return {
+    port: (app.server.address() as AddressInfo).port,
+    stop: async () => {
+      tls?.stop()
+      await app.close()
+    },
+  }
+}
+
+function defineAddresses(app: FastifyInstance, desk: EnrolmentDesk, count: DayCount, logger: Logger): void {
+  const refuse = (reply: FastifyReply, refused: RefusedEntry): FastifyReply => {
+    const { code, message } = refused
+    count.add(code)
+    if (STATUS[code] === 503) reply.header('retry-after', '30')
+    reply.code(STATUS[code])
+    // People see this only if a log-in cannot lead them back to their page.
+    const isPerson = reply.request.headers.accept?.includes('text/html') === true
+    const text = `This log-in cannot go on: ${message}. Go back to the page where you began it.\n`
+    return isPerson ? reply.type('text/plain; charset=utf-8').send(text) : reply.send(refused.body)
+  }
+  // The body is JSON whatever its type says: browsers send plain text without asking first.
+  app.removeAllContentTypeParsers()
+  app.addContentTypeParser('*', jsonParser())
+  app.addHook('onRequest', async (_request, reply) => void reply.headers(HEADERS))
+  app.setNotFoundHandler((_request, reply) => reply.code(404).send({ error: 'there is no such address' }))
+  app.setErrorHandler((error: Error & { readonly statusCode?: number }, _request, reply) => {
+    if (error instanceof RefusedEntry) return refuse(reply, error)
+    const { statusCode = 500 } = error
+    if (statusCode < 500)
+      return refuse(reply, new RefusedEntry('malformed', 'the request is malformed or too long'))
+    // The message could quote what a person sent, and a line for each request would show when people come.
+    if (Date.now() - count.failedAt > FAILURE_LOG_MS)
+      logger.error('requests fail', { error: error.name, code: (error as NodeJS.ErrnoException).code })
+    count.failedAt = Date.now()
+    return refuse(reply, new RefusedEntry('busy', 'the desk cannot store this now; try again later'))
+  })
+  app.options('*', (_request, reply) =>
+    reply
+      .headers({
+        'access-control-allow-methods': 'GET, POST',
+        'access-control-allow-headers': 'content-type',
+      })
+      .header('access-control-max-age', '86400')
+      .code(204)
+      .send(),
+  )
+  app.get('/', (_request, reply) => {
+    const { registrar, provider } = desk.notice
+    const text = `This is an enrolment desk of ${registrar}. Voters log in with ${provider} on the voters' page of their election.\n`
+    return reply.type('text/plain; charset=utf-8').send(text)
+  })
+  app.get('/enrolment.json', (_request, reply) => reply.send(desk.notice))
+  app.get('/log-in', async (request, reply) => {
+    const { nonce = '', return: to = '', by } = request.query as Readonly<Record<string, unknown>>
+    const returnTo = desk.returnAddress(String(to))
+    if (returnTo === undefined)
+      throw new RefusedEntry('malformed', 'a log-in returns to a page that the settings of this desk name')
+    const address = await desk.logIn(String(nonce), returnTo, by === 'reference').catch((error: unknown) => {
+      if (!(error instanceof RefusedEntry)) throw error
+      count.add(error.code)
+      return `${returnTo}#log-in-refused=${error.code}`
+    })
+    return reply.redirect(address, 303)
+  })
+  app.get('/logged-in', async (request, reply) => {
+    const { url } = request
+    return reply.redirect(await desk.loggedIn(url.slice(url.indexOf('?')), hostOf(request)), 303)
+  })
+  app.post('/token', async (request) => desk.token(request.body))
+  app.post('/entries', async (request) => {
+    const receipt = await desk.enter(request.body, hostOf(request))
+    count.add('entries')
+    return receipt
+  })
+  app.post('/standing', (request) => desk.standing(request.body, hostOf(request)))
+}
+
+function hostOf({ socket }: FastifyRequest): string {
+  return hostOfIp(socket.remoteAddress ?? '')
+}
+
+/** Returns a parser of bodies, which share one room while they are unfinished. */
+function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unknown> {
+  const room = new Room(UNFINISHED_BYTES_MAX, UNFINISHED_BYTES_MAX)
+  return (request, body) => {
+    const held = { host: hostOf(request), end: () => void body.destroy() }
+    return readJson(body, (bytes) => room.take(held, bytes)).finally(() => room.give(held))
+  }
+}
+
+/** Copies the parts into one buffer. Kept apart, parts of one byte would need many times their size. */
+async function readJson(body: Readable, take: (bytes: number) => boolean): Promise<unknown> {
+  let bytes = Buffer.alloc(0)
+  let length = 0
+  let taken = 0
+  try {
+    for await (const part of body.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
+      const end = length + part.length
+      if (end > ENTRY_BYTES_MAX) throw new RefusedEntry('malformed', 'the request is malformed or too long')
+      if (end > bytes.length) bytes = Buffer.concat([bytes], Math.min(2 * end, ENTRY_BYTES_MAX))
+      if (end > SMALL_REQUEST_BYTES && bytes.length > taken) {
+        if (!take(bytes.length - taken)) throw new RefusedEntry('busy', 'the desk is busy; try again later')
+        taken = bytes.length
+      }
+      length += part.copy(bytes, length)
+    }
+    const text = bytes.toString('utf8', 0, length)
+    if (valuesIn(text) > ENTRY_VALUES_MAX)
+      throw new RefusedEntry('malformed', 'the request has too many values')
+    return JSON.parse(text)
+  } catch (error) {
+    throw error instanceof RefusedEntry ? error : new RefusedEntry('malformed', 'the body is no JSON')
+  }
+}
+
+/** Serves with the certificate of the settings, and uses a renewed one without a restart. */
+async function startTls(
+  { address, certificate, certificateKey: key }: ServerOptions,
+  logger: Logger,
+): Promise<{ serve(handler: RequestListener): Server; stop(): void } | undefined> {
+  const read = (): ReturnType<typeof readCertificate> => readCertificate('.', { certificate, key, address })
+  const first = await read()
+  if (!first.ok) throw new OfficeError('settings-invalid', first.error.detail)
+  if (first.value === undefined) return undefined
+  let { cert, key: secret } = first.value
+  const server = createTlsServer({ cert, key: secret })
+  const timer = setInterval(async () => {
+    const next = await read()
+    if (!next.ok) return logger.error('the new certificate cannot be used', { reason: next.error.detail })
+    if (next.value === undefined || next.value.cert.equals(cert)) return
+    ;({ cert, key: secret } = next.value)
+    server.setSecureContext({ cert, key: secret })
+    logger.info('the desk has a new certificate', { expires: new Date(next.value.expiresAt) })
+  }, CERTIFICATE_LOOK_MS)
+  timer.unref()
+  return { serve: (handler) => server.on('request', handler), stop: () => clearInterval(timer) }
+}
+
+/** Counts the brackets and commas of JSON outside its strings. */
+function valuesIn(json: string): number {
+  let count = 0
+  let isInString = false
+  for (let i = 0; i < json.length; i++) {
+    const character = json[i]!
+    if (character === '"') isInString = !isInString
+    else if (isInString && character === '\\') i++
+    else if (!isInString && '[{,'.includes(character)) count++
+  }
+  return count
+}

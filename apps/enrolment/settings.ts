@@ -1,0 +1,224 @@
+/** The settings of an enrolment desk: the file `enrolment.yaml`. docs/log-in.md explains them to registrars. */
+import { dirname, resolve } from 'node:path'
+import type { Document } from 'yaml'
+import * as z from 'zod'
+import { isUuid } from '../../core/election/index.ts'
+import { webAddress } from '../../network/index.ts'
+import { parseYaml } from '../../node/home/yaml-file.ts'
+import { LOG_FORMATS, type LogFormat } from '../../node/log.ts'
+import { pagesFaults, parseHttpListen } from '../../node/web/index.ts'
+import { OfficeError } from '../office/error.ts'
+import { readText } from '../office/files.ts'
+import type { VoterOptions } from '../office/index.ts'
+import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../office/mail/limits.ts'
+import { isThisMachine } from '../office/mail/server.ts'
+import { readTime } from '../office/reading/times.ts'
+import { SETTINGS_BYTES_MAX } from './limits.ts'
+import type { PersonRule } from './people.ts'
+
+const TEXT = z.string().trim().min(1).max(300)
+const ADDRESS = TEXT.refine(
+  (text) => webAddress(text) !== undefined && !/[?#@]/.test(text),
+  'expected a web address like https://enrol.town.example/',
+)
+const ISSUER = ADDRESS.refine(
+  (text) => /^https:/i.test(text) || (URL.canParse(text) && isThisMachine(new URL(text).hostname)),
+  'must begin with https, so that nobody can pretend to be the provider',
+)
+
+/** The office's mail server, and the e-mail that it sends. `{voter}` in the texts stands for the name. */
+export interface MailSettings {
+  readonly host: string
+  readonly port: number
+  readonly encryption: 'starttls' | 'tls' | 'none'
+  readonly user: string
+  readonly passwordFile?: string
+  /** The sender's address and name. */
+  readonly from: string
+  readonly name: string
+  readonly subject?: string
+  readonly text?: string
+}
+
+/** How people are told of an entry in their name: by e-mail, or by letters that the registrar sends. */
+export type Confirmation = 'post' | MailSettings
+
+/** The settings of a desk. Paths are absolute, and times are in milliseconds since 1970. */
+export interface EnrolmentSettings {
+  /** The id (UUID) of the election. */
+  readonly election: string
+  readonly genesis: string
+  readonly peers?: readonly string[]
+  readonly opensAt: number
+  readonly closesAt: number
+  /** Where to listen, as HOST:PORT. */
+  readonly listen: string
+  /** Where programs on this machine read the metrics, as HOST:PORT. */
+  readonly metrics?: string
+  /** The address that voters use. */
+  readonly address: string
+  readonly certificate?: string
+  readonly certificateKey?: string
+  /** The file with the key of the desk. */
+  readonly key: string
+  /** The directory with the entries. */
+  readonly data: string
+  /** Whom voters ask for help. */
+  readonly contact?: string
+  /** The voters' pages to which a log-in may return. */
+  readonly pages: readonly string[]
+  readonly provider: {
+    readonly issuer: string
+    readonly name: string
+    readonly clientId: string
+    readonly secretFile?: string
+    readonly scopes: readonly string[]
+    readonly acr: readonly string[]
+    /** Whether the provider assigns e-mail addresses, so that they count without being verified. */
+    readonly assignsAddresses?: boolean
+  }
+  /** The desks of the other registrars. */
+  readonly desks: readonly { readonly address: string; readonly clientId: string }[]
+  readonly voters: VoterOptions & { readonly file: string }
+  readonly person: PersonRule
+  readonly confirmation: Confirmation
+  readonly logFormat: LogFormat
+}
+
+type Written = Omit<EnrolmentSettings, 'opensAt' | 'closesAt'> & {
+  readonly opens: string
+  readonly closes: string
+  readonly timeZone?: string
+}
+
+const MAIL = z.strictObject({
+  host: TEXT,
+  port: z.int().min(1).max(65_535).default(587),
+  encryption: z.enum(['starttls', 'tls', 'none']).default('starttls'),
+  user: z.string().default(''),
+  passwordFile: TEXT.exactOptional(),
+  from: TEXT.regex(/^[^\s@]+@[^\s@]+$/, 'expected an e-mail address'),
+  name: TEXT,
+  subject: z.string().min(1).max(SUBJECT_LENGTH_MAX).exactOptional(),
+  text: z.string().min(1).max(TEXT_LENGTH_MAX).exactOptional(),
+})
+
+const SETTINGS: z.ZodType<Written> = z.strictObject({
+  election: TEXT.refine(
+    isUuid,
+    "expected the id (UUID) of an election, as 'psephos election draft' prints it",
+  ),
+  genesis: TEXT,
+  peers: z.array(TEXT).max(64).exactOptional(),
+  ...{ opens: TEXT, closes: TEXT, timeZone: TEXT.exactOptional() },
+  listen: TEXT.refine(
+    (text) => parseHttpListen(text) !== undefined,
+    'expected HOST:PORT, like 127.0.0.1:9800',
+  ),
+  metrics: TEXT.refine(
+    (text) => parseHttpListen(text)?.isLoopback === true,
+    'expected a port of this machine, like 127.0.0.1:9810',
+  ).exactOptional(),
+  address: ADDRESS,
+  ...{ certificate: TEXT.exactOptional(), certificateKey: TEXT.exactOptional() },
+  ...{ key: TEXT, data: TEXT, contact: TEXT.exactOptional() },
+  pages: z.array(ADDRESS).max(64).default([]),
+  provider: z.strictObject({
+    issuer: ISSUER,
+    name: TEXT,
+    clientId: TEXT,
+    secretFile: TEXT.exactOptional(),
+    scopes: z.array(TEXT).max(32).default(['openid', 'profile', 'email']),
+    acr: z.array(TEXT).max(16).default([]),
+    assignsAddresses: z.boolean().exactOptional(),
+  }),
+  desks: z
+    .array(z.strictObject({ address: ADDRESS, clientId: TEXT }))
+    .max(64)
+    .default([]),
+  voters: z.strictObject({
+    file: TEXT,
+    ...{ nameColumn: TEXT.exactOptional(), weightColumn: TEXT.exactOptional(), sheet: TEXT.exactOptional() },
+    hiddenRows: z.enum(['keep', 'skip']).exactOptional(),
+    encoding: TEXT.exactOptional(),
+  }),
+  person: z
+    .record(TEXT, TEXT)
+    .refine(
+      (rule) => Object.keys(rule).length > 0,
+      'name at least one claim and its column, like email: email',
+    ),
+  confirmation: z.union([z.literal('post'), MAIL]),
+  logFormat: z.enum(LOG_FORMATS).default('auto'),
+})
+
+/** Reads the file. An error names the line and the setting. */
+export async function readSettings(path: string): Promise<EnrolmentSettings> {
+  return parseSettings(await readText(path, SETTINGS_BYTES_MAX), path)
+}
+
+/** Parses the text of a file. Relative paths start where the file is. */
+export function parseSettings(text: string, path: string): EnrolmentSettings {
+  const wrong = (reason: string, line?: number): OfficeError =>
+    new OfficeError('settings-invalid', `${path}${line === undefined ? '' : `:${line}`}: ${reason}`)
+  if (text.length > SETTINGS_BYTES_MAX)
+    throw wrong(`the file has ${text.length} characters, at most ${SETTINGS_BYTES_MAX}`)
+  const { document, fault } = parseYaml(text)
+  if (fault !== undefined) throw wrong(fault.reason, fault.line)
+  const written = yamlValue(document, () => wrong('it has an alias (*name): repeat the value'))
+  const parsed = SETTINGS.safeParse(written)
+  if (!parsed.success) throw wrong(parsed.error.issues.map((issue) => faultText(issue, written)).join('; '))
+  const { opens, closes, timeZone, ...settings } = parsed.data
+  const timeOf = (name: string, value: string): number => {
+    // Such a time would change with each start.
+    if (value.startsWith('+')) throw wrong(`${name}: expected a date and a time, not "${value}"`)
+    const time = readTime(value, Date.now(), timeZone)
+    if (time.ok) return time.value
+    throw wrong(`${name}: ${time.error.detail}`)
+  }
+  const [opensAt, closesAt] = [timeOf('opens', opens), timeOf('closes', closes)]
+  if (closesAt <= opensAt) throw wrong('closes: must be later than opens')
+  const { listen, address, certificate, certificateKey: key } = settings
+  for (const [place, reason] of pagesFaults({ listen, address, certificate, key }))
+    throw wrong(`${place[0] === 'key' ? 'certificateKey' : place.join('.')}: ${reason}`)
+  return placed({ ...settings, opensAt, closesAt }, dirname(resolve(path)))
+}
+
+function yamlValue(document: Document, refused: () => OfficeError): unknown {
+  try {
+    return document.toJS({ maxAliasCount: 0 })
+  } catch {
+    throw refused()
+  }
+}
+
+function faultText(issue: z.core.$ZodIssue, written: unknown): string {
+  const place = issue.path.join('.')
+  if (issue.code === 'unrecognized_keys')
+    return issue.keys.map((key) => `${[...issue.path, key].join('.')}: there is no such setting`).join('; ')
+  if (issue.code === 'invalid_union')
+    return `${place}: expected post, or host, from and name of a mail server`
+  const value = issue.path.reduce(
+    (at: unknown, step) => (at as Readonly<Record<PropertyKey, unknown>> | undefined)?.[step],
+    written,
+  )
+  const isMissing = issue.code === 'invalid_type' && value === undefined
+  return `${place}: ${isMissing ? 'is missing' : issue.message.replace(/^Invalid \w+: /, '')}`
+}
+
+function placed(settings: EnrolmentSettings, directory: string): EnrolmentSettings {
+  const at = (file: string): string => resolve(directory, file)
+  const { certificate, certificateKey, provider, voters, confirmation } = settings
+  return {
+    ...settings,
+    ...{ genesis: at(settings.genesis), key: at(settings.key), data: at(settings.data) },
+    ...(certificate !== undefined && { certificate: at(certificate) }),
+    ...(certificateKey !== undefined && { certificateKey: at(certificateKey) }),
+    provider: { ...provider, ...(provider.secretFile && { secretFile: at(provider.secretFile) }) },
+    voters: { ...voters, file: at(voters.file) },
+    confirmation:
+      confirmation === 'post' || confirmation.passwordFile === undefined
+        ? confirmation
+        : { ...confirmation, passwordFile: at(confirmation.passwordFile) },
+  }
+}

@@ -1,0 +1,161 @@
+/** Starts an enrolment desk from its settings and its database. */
+import { decodeJwt } from 'jose'
+import type { Entry } from '../../client/index.ts'
+import type { Logger } from '../../node/log.ts'
+import { parseHttpListen } from '../../node/web/index.ts'
+import type { Database } from '../../storage/index.ts'
+import type { VoterList } from '../office/index.ts'
+import { Book } from './book.ts'
+import { Caster, type CasterOptions } from './caster.ts'
+import { DayCount } from './day-count.ts'
+import { type DeskSigner, EnrolmentDesk } from './desk.ts'
+import { EntryCheck } from './entry.ts'
+import { KeyWatch } from './key-watch.ts'
+import { Passages } from './log-in-state.ts'
+import { Messenger } from './messenger.ts'
+import { type MeteredDesk, serveMetrics } from './metrics.ts'
+import { messagesOf } from './notice-text.ts'
+import { People } from './people.ts'
+import { Provider } from './provider.ts'
+import { type RunningServer, startServer } from './server.ts'
+import type { EnrolmentSettings } from './settings.ts'
+import { exchangesOf, type Terms, termsOf } from './terms.ts'
+
+/** What a desk is told, beside its settings. */
+export interface DeskOptions {
+  readonly settings: EnrolmentSettings
+  /** The network id in hexadecimal. */
+  readonly network: string
+  /** The name of the desk's registrar. */
+  readonly registrar: string
+  /** The name of the election, for e-mails. */
+  readonly electionName: string
+  /** Belenios' JSON of each exchange of the election; none if tickets are its credentials. */
+  readonly exchanges?: readonly string[]
+  readonly voters: VoterList
+  readonly key: DeskSigner
+  /** The secret that the identity provider shares with this desk. */
+  readonly clientSecret?: string | undefined
+  readonly mailPassword?: string | undefined
+}
+
+export interface DeskDependencies {
+  /** Hands in the ballots of exchanges. Without it, other desks must. */
+  readonly casting?: Omit<CasterOptions, 'exchanges'>
+  /** The desk closes it when it stops. */
+  readonly database: Database
+  readonly logger: Logger
+  /** Milliseconds since 1970. */
+  readonly now?: () => number
+}
+
+export interface RunningDesk {
+  readonly address: string
+  readonly port: number
+  readonly terms: Terms
+  readonly book: Book
+  /** The number of voters on the list. */
+  readonly eligible: number
+  /** Takes no more entries, and waits until all that were accepted are on the disk. */
+  stop(): Promise<void>
+}
+
+/** Starts a desk. The identity provider and the mail server may be away. */
+export async function startDesk(
+  options: DeskOptions,
+  { database, logger, casting, now = Date.now }: DeskDependencies,
+): Promise<RunningDesk> {
+  const { settings, key } = options
+  const { address, provider: idp } = settings
+  const terms = termsOf(settings, options)
+  const people = new People(options.voters, terms.person, terms.assignsAddresses)
+  const { book, strangers } = await Book.open(database, (entry) => placeOf(people, entry))
+  if (strangers > 0)
+    logger.warn('there are entries of people whom the list of voters no longer has', { entries: strangers })
+  const provider = new Provider({
+    ...{ issuer: idp.issuer, clientId: idp.clientId, scopes: idp.scopes, acr: idp.acr },
+    ...{ claims: Object.keys(terms.person), clientSecret: options.clientSecret },
+  })
+  const keys = await KeyWatch.start(book, provider, logger)
+  const { electionName, registrar, mailPassword: password } = options
+  const { contact, confirmation } = settings
+  const messages = messagesOf(confirmation, { electionName, registrar, contact, password })
+  const addressee = async (
+    id: string,
+  ): Promise<{ readonly name: string; readonly email?: string } | undefined> => {
+    const kept = await book.get(id)
+    const place = kept && placeOf(people, kept.entry)
+    return place === undefined ? undefined : people.all[place]
+  }
+  const messenger = messages && new Messenger(messages, book, addressee, logger)
+  const desk = new EnrolmentDesk({
+    notice: {
+      ...{ version: 1, network: terms.network, election: terms.election },
+      ...{ opensAt: terms.opensAt, closesAt: terms.closesAt },
+      desks: [address, ...settings.desks.map((one) => one.address)].map((one) => new URL(one).href),
+      ...{ registrar, provider: idp.name },
+      ...(contact !== undefined && { contact }),
+    },
+    clientId: idp.clientId,
+    ...{ key, pages: settings.pages, check: new EntryCheck(terms, people, keys.keys) },
+    ...{ book, keys, provider, passages: new Passages(key.privateKey, now), now },
+    ...(messenger && { onEntry: (id) => messenger.add(id) }),
+  })
+  const count = new DayCount(logger, now)
+  let caster: Caster | undefined
+  const metered: MeteredDesk = {
+    ...{ terms, eligible: people.all.length, count, now, enrolled: () => book.enrolled },
+    ...{
+      isProviderUp: () => keys.isUp,
+      isMailUp: () => messenger?.isUp,
+      exchanges: () => caster?.states ?? {},
+    },
+  }
+  const stopAll = async (): Promise<void> => {
+    await Promise.all([messenger?.stop(), caster?.stop()])
+    keys.stop()
+    count.stop()
+    await book.close()
+  }
+  const server = await serve(desk, settings, metered, logger).catch(async (error: unknown) => {
+    await stopAll()
+    throw error
+  })
+  await messenger?.start()
+  const exchanges = [...exchangesOf(terms).keys()]
+  if (casting !== undefined && exchanges.length > 0)
+    caster = new Caster({ ...casting, exchanges }, book, logger)
+  logger.info('the enrolment desk is open', { enrolled: book.enrolled, eligible: people.all.length })
+  return {
+    ...{ address, port: server.port, terms, book, eligible: people.all.length },
+    stop: async () => {
+      await server.stop()
+      await stopAll()
+      logger.info('the enrolment desk is closed')
+    },
+  }
+}
+
+/** Opens the addresses for voters and, if the settings name one, that for the metrics. */
+async function serve(
+  desk: EnrolmentDesk,
+  { listen, address, certificate, certificateKey, metrics }: EnrolmentSettings,
+  metered: MeteredDesk,
+  logger: Logger,
+): Promise<RunningServer> {
+  const observed = metrics === undefined ? undefined : await serveMetrics(metrics, metered)
+  try {
+    const options = { listen: parseHttpListen(listen)!, address, certificate, certificateKey }
+    const { port, stop } = await startServer(desk, options, { count: metered.count, logger })
+    return { port, stop: async () => void (await Promise.all([stop(), observed?.stop()])) }
+  } catch (error) {
+    await observed?.stop()
+    throw error
+  }
+}
+
+/** Finds the person of an entry that was verified before. */
+export function placeOf(people: People, { token }: Pick<Entry, 'token'>): number | undefined {
+  const person = people.find(decodeJwt(token))
+  return person === undefined || person === 'several' ? undefined : person.place
+}

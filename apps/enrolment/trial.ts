@@ -1,0 +1,198 @@
+/** Tries the settings of a desk before voters come: every file, the network, the identity provider, the mail server and the other desks. */
+
+import type { DeskNotice } from '../../client/index.ts'
+import { listText, reasonOf } from '../../core/base/index.ts'
+import { readCertificate } from '../../node/web/index.ts'
+import { OfficeError } from '../office/error.ts'
+import { weightsWithoutExchange } from '../office/exchange/weights.ts'
+import { accountOf, type VoterList } from '../office/index.ts'
+import { MailConnection } from '../office/mail/server.ts'
+import type { Desk } from '../office/prompter.ts'
+import { readFacts } from './facts.ts'
+import { PROVIDER_TIMEOUT_MS, UNFINDABLE_MAX } from './limits.ts'
+import { messagesOf } from './notice-text.ts'
+import { askNetwork, type DeskFiles, registrarOf, tryDeskFiles } from './open.ts'
+import { People, type Unfindable } from './people.ts'
+import { Provider } from './provider.ts'
+import type { EnrolmentSettings } from './settings.ts'
+import { exchangesOf } from './terms.ts'
+
+/** One thing that was tried. A `warning` is for a person to judge: the desk works. */
+export interface Finding {
+  readonly about: 'files' | 'network' | 'provider' | 'voters' | 'certificate' | 'mail' | 'desks'
+  readonly result: 'ok' | 'warning' | 'problem'
+  readonly text: string
+}
+
+type Outcome = Omit<Finding, 'about'>
+
+/** Tries everything, and reports what works and what does not. */
+export async function trySettings(
+  settings: EnrolmentSettings,
+  desk: Pick<Desk, 'signal'>,
+): Promise<readonly Finding[]> {
+  const files = await tryDeskFiles(settings)
+  if ('faults' in files) return files.faults.map((fault) => ({ about: 'files', ...problem(fault) }))
+  const trials: readonly (readonly [Finding['about'], () => Promise<readonly Outcome[]>])[] = [
+    ['voters', async () => votersOutcome(settings, files)],
+    ['network', () => tryNetwork(settings, files, desk)],
+    ['provider', () => tryProvider(settings, files)],
+    ['certificate', () => tryCertificate(settings)],
+    ['mail', () => tryMail(settings, files)],
+    ['desks', () => tryDesks(settings, files)],
+  ]
+  const found = await Promise.all(
+    trials.map(async ([about, attempt]) =>
+      (await attempt().catch((error: unknown) => [problem(error)])).map((outcome) => ({ about, ...outcome })),
+    ),
+  )
+  return found.flat()
+}
+
+function fine(text: string): Outcome {
+  return { result: 'ok', text }
+}
+
+function warning(text: string): Outcome {
+  return { result: 'warning', text }
+}
+
+function problem(error: unknown): Outcome {
+  return { result: 'problem', text: reasonOf(error) }
+}
+
+function votersOutcome(
+  { voters: { file }, person }: EnrolmentSettings,
+  { voters }: DeskFiles,
+): readonly Outcome[] {
+  const groups = new People(voters, person).unfindable()
+  return [
+    fine(`${file}: ${accountOf(voters).join('; ')}`),
+    ...groups.slice(0, UNFINDABLE_MAX).map((group) => warning(unfindableText(group, Object.values(person)))),
+    ...(groups.length > UNFINDABLE_MAX
+      ? [warning(`${groups.length - UNFINDABLE_MAX} more such groups`)]
+      : []),
+  ]
+}
+
+function unfindableText({ lines, names, reason }: Unfindable, columns: readonly string[]): string {
+  const who = `${listText(names.map((name) => `"${name}"`))} (line ${listText(lines.map(String))})`
+  const what = listText(columns.map((column) => `"${column}"`))
+  return reason === 'same'
+    ? `${who} have the same ${what}, so none of them can log in; correct the list, or name one more claim under person`
+    : `${who}: nothing in ${what}, so no log-in fits; complete the list, or give such people credentials by letter`
+}
+
+async function tryNetwork(
+  settings: EnrolmentSettings,
+  files: DeskFiles,
+  desk: Pick<Desk, 'signal'>,
+): Promise<readonly Outcome[]> {
+  const { election, closesAt } = settings
+  const facts = await askNetwork(settings, files, desk, ({ client }) => readFacts(client, election))
+  if (facts === undefined)
+    return [warning('the trustees are still making the keys of the exchange; the desk waits for them')]
+  const { electionName, exchanges, opensAt } = facts
+  const hiding =
+    exchanges.length === 0
+      ? 'It has no exchange, so registrars can see who voted'
+      : `Its ${exchanges.length === 1 ? 'exchange hides' : `${exchanges.length} exchanges hide`} who voted`
+  return [
+    fine(`"${electionName}"; this desk belongs to ${registrarOf(facts, files.key)}. ${hiding}`),
+    ...(closesAt < opensAt
+      ? []
+      : [problem('enrolment ends after the election has opened: set an earlier closes')]),
+    ...weightProblem(exchanges, files.voters),
+  ]
+}
+
+function weightProblem(exchanges: readonly string[], { voters }: VoterList): readonly Outcome[] {
+  const weights = weightsWithoutExchange([...exchangesOf({ exchanges }).values()], voters)
+  if (weights.length === 0) return []
+  const people = voters.filter(({ weight }) => weights.includes(weight)).length
+  return [
+    problem(
+      new OfficeError(
+        'voters-invalid',
+        `${people} ${people === 1 ? 'voter has a weight' : 'voters have weights'} for which the election has no exchange (${listText(weights.map(String))}), so they cannot log in; correct the list, or draft the election again with psephos election draft --voters`,
+      ),
+    ),
+  ]
+}
+
+async function tryProvider(
+  { provider, person, address }: EnrolmentSettings,
+  { clientSecret }: DeskFiles,
+): Promise<readonly Outcome[]> {
+  const claims = Object.keys(person)
+  const { issuer, clientId, scopes, acr } = provider
+  const known = await new Provider({ issuer, clientId, scopes, acr, claims, clientSecret }).describe()
+  const needsVerified = claims.includes('email') && provider.assignsAddresses !== true
+  const unknown = claims.filter((claim) => known.claims !== undefined && !known.claims.includes(claim))
+  return [
+    fine(
+      `${issuer} answers (keys: ${known.keys}). It must know this desk as "${clientId}", with the address ${new URL('logged-in', address).href}`,
+    ),
+    ...(unknown.length === 0
+      ? []
+      : [
+          warning(
+            `the provider does not list the claim ${listText(unknown)}; log in once and see whether a person is found`,
+          ),
+        ]),
+    ...(needsVerified && known.claims?.includes('email_verified') === false
+      ? [
+          warning(
+            'the provider does not list the claim email_verified, without which no e-mail address counts; if ' +
+              'people cannot choose their addresses there, set provider.assignsAddresses: true',
+          ),
+        ]
+      : []),
+    ...(known.signs
+      ? []
+      : [problem('the provider signs only with a shared secret, which other registrars cannot check')]),
+  ]
+}
+
+async function tryCertificate({
+  certificate,
+  certificateKey: key,
+  address,
+}: EnrolmentSettings): Promise<readonly Outcome[]> {
+  const read = await readCertificate('.', { certificate, key, address })
+  if (!read.ok) return [problem(new Error(read.error.detail))]
+  if (read.value === undefined) return []
+  return [fine(`the certificate is valid until ${new Date(read.value.expiresAt).toISOString().slice(0, 10)}`)]
+}
+
+async function tryMail(
+  { confirmation }: EnrolmentSettings,
+  { mailPassword: password }: DeskFiles,
+): Promise<readonly Outcome[]> {
+  const messages = messagesOf(confirmation, { electionName: '', registrar: '', password })
+  if (messages === undefined) return []
+  const connection = await MailConnection.open(messages.server, messages.password)
+  connection.close()
+  return [fine(`${messages.server.host} takes e-mails`)]
+}
+
+async function tryDesks(
+  { desks, election }: EnrolmentSettings,
+  { network }: DeskFiles,
+): Promise<readonly Outcome[]> {
+  return Promise.all(
+    desks.map(async ({ address }) => {
+      try {
+        const answer = await fetch(new URL('enrolment.json', address), {
+          signal: AbortSignal.timeout(PROVIDER_TIMEOUT_MS),
+        })
+        const notice = (await answer.json()) as Partial<DeskNotice>
+        if (notice.election !== election || notice.network !== network)
+          return problem(new OfficeError('other-election', `${address} is a desk of another election`))
+        return fine(`${address} answers: ${notice.registrar}`)
+      } catch {
+        return warning(`${address} does not answer yet`)
+      }
+    }),
+  )
+}

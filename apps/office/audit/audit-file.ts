@@ -1,0 +1,62 @@
+/** Recounts an archive and checks every proof in it, offline. The code for this is loaded while threads start and the file is read. */
+import { statSync } from 'node:fs'
+import { readInput, requireFree } from '../files.ts'
+import { ARCHIVE_BYTES_MAX } from '../limits.ts'
+import type { Desk } from '../prompter.ts'
+import { type AuditThreads, sharedBytes, startAuditThreads, threadsFor } from './audit-threads.ts'
+import { compileLate } from './compile-late.ts'
+import { openShared, sourceOfShared } from './file-source.ts'
+import { readProofs } from './proofs.ts'
+import type { TimedAudit } from './timed-audit.ts'
+
+export interface AuditOptions {
+  readonly threads?: number
+  readonly html?: string
+  /** A file of hints, as `psephos export --hints` writes it. */
+  readonly hints?: string
+  /** A file of factor proofs. By default, the one beside the archive is used if it is there. */
+  readonly proofs?: string
+}
+
+/** Archives up to this size are read whole, which is faster. Of a larger one, each thread reads only the parts that it needs. */
+const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
+
+/** Uses the threads that were `started` beforehand if they are as many as it needs, and otherwise stops them. */
+export async function auditFile(
+  file: string,
+  options: AuditOptions,
+  desk: Desk,
+  started?: AuditThreads,
+): Promise<TimedAudit> {
+  const { html, hints } = options
+  if (html !== undefined) await requireFree(html)
+  const helping = hints === undefined ? undefined : await openShared(hints)
+  const about = statSync(file, { throwIfNoEntry: false })
+  const isLarge = about?.isFile() === true && about.size > READ_WHOLE_BYTES
+  const size = about?.size ?? 0
+  const threads =
+    started?.count === threadsFor(size, options.threads)
+      ? started
+      : startAuditThreads(size, options.threads, true)
+  if (threads !== started) started?.stop()
+  const allocate = threads.count > 0 ? sharedBytes : undefined
+  const [archive, proofs, { timedAudit }] = await Promise.all([
+    isLarge ? openShared(file) : readInput(file, ARCHIVE_BYTES_MAX, allocate),
+    readProofs(file, options.proofs),
+    import('./timed-audit.ts'),
+  ]).catch((error: unknown) => {
+    threads.stop()
+    throw error
+  })
+  // Other threads do this when they have started.
+  if (threads.count === 0) compileLate()
+  // The size of a pipe is unknown until it is read, so its threads start only now.
+  const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads
+  const audit = await timedAudit(archive, desk, late, undefined, { hints: helping, proofs })
+  if (html !== undefined) {
+    const { writeReport } = await import('../report/page.ts')
+    await writeReport(html, sourceOfShared(archive), audit.report)
+    desk.progress(`the report is in ${html}; open or print it in any browser`)
+  }
+  return audit
+}

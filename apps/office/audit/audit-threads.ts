@@ -1,0 +1,83 @@
+/** The threads of an audit. Starting a thread takes about as long as starting Node.js, so a command starts them first, and they wait for their task. */
+import { availableParallelism } from 'node:os'
+import type { Worker } from 'node:worker_threads'
+import type { BadCredential, BallotsSeen, FilePlace } from '../../../core/election/audit/index.ts'
+import { startThread } from '../../../node/thread.ts'
+import type { Answer, AuditTask, MadeHints, Order } from './audit-task.ts'
+import type { SharedArchive } from './file-source.ts'
+
+/** Cores that verify by default. */
+export const DEFAULT_THREADS: number = availableParallelism()
+
+/** An audit of a smaller archive (some hundred ballots) ends before threads have started. */
+const THREADS_FROM_BYTES = 500_000
+
+export interface AuditThreads {
+  readonly count: number
+  /** Resolves when all threads have ended, normally or with an error. */
+  readonly ended: Promise<unknown>
+  /** Has all threads check the credentials of a roll together. `take` gets the first bad one, after all have answered. */
+  checkRoll(archive: SharedArchive, place: FilePlace, take: (bad: BadCredential | undefined) => void): void
+  /** Gives all threads the same task, which is the last one. Their findings arrive in any order. */
+  examine(task: AuditTask, take: (seen: BallotsSeen) => void): void
+  /** The same for hints. */
+  makeHints(task: AuditTask, take: (made: MadeHints) => void): void
+  stop(): void
+}
+
+/** The number of other threads that an archive is worth. `cores` includes the one of this thread. */
+export function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS): number {
+  return archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
+}
+
+/** If the process ends after the audit (`isOnlyTask`), the threads call `compileLate`, which applies to all of it. */
+export function startAuditThreads(archiveBytes: number, cores?: number, isOnlyTask = false): AuditThreads {
+  const count = threadsFor(archiveBytes, cores)
+  const workers = Array.from({ length: count }, () =>
+    startThread('audit-worker', import.meta.url, isOnlyTask),
+  )
+  const ended = workers.map((worker) => {
+    return new Promise((resolve) => {
+      worker.on('error', resolve)
+      worker.on('exit', resolve)
+    })
+  })
+  const order = <T>(worker: Worker, given: Order, take: (found: T) => void): void => {
+    worker.on('message', ({ kind, found }: Answer) => {
+      if (kind === given.kind) take(found as T)
+    })
+    worker.postMessage(given)
+  }
+  return {
+    count,
+    ended: Promise.all(ended),
+    checkRoll: (archive, place, take) => {
+      const found: (BadCredential | undefined)[] = []
+      const add = (bad: BadCredential | undefined): void => {
+        found.push(bad)
+        if (found.length === count) take(firstOf(found))
+      }
+      for (const [share, worker] of workers.entries())
+        order(worker, { kind: 'roll', task: { archive, place, share, of: count } }, add)
+    },
+    examine: (task, take) => {
+      for (const worker of workers) order(worker, { kind: 'ballots', task }, take)
+    },
+    makeHints: (task, take) => {
+      for (const worker of workers) order(worker, { kind: 'hints', task }, take)
+    },
+    stop: () => {
+      for (const worker of workers) void worker.terminate()
+    },
+  }
+}
+
+function firstOf(found: readonly (BadCredential | undefined)[]): BadCredential | undefined {
+  const bad = found.filter((one) => one !== undefined)
+  return bad.sort((a, b) => a.piece - b.piece)[0]
+}
+
+/** Allocates memory that all threads share. An archive that is read into it need not be copied later. */
+export function sharedBytes(length: number): Uint8Array {
+  return new Uint8Array(new SharedArrayBuffer(length))
+}

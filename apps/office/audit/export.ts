@@ -1,0 +1,113 @@
+/** Fetches the Belenios archives of elections, whose last events a quorum has certified. */
+
+import { stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { type ArchiveSink, type CertifiedExport, type Client, proofsFileOf } from '../../../client/index.ts'
+import { compareArchives } from '../../../core/election/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../error.ts'
+import { fileName, makePrivateDirectory, replaceFileBy } from '../files.ts'
+import { type NetworkOptions, withNetwork } from '../network.ts'
+import { type Desk, slowProgress } from '../prompter.ts'
+import { pollOf } from '../records/poll-text.ts'
+import { oneLine } from '../text.ts'
+import { withFile } from './file-source.ts'
+import { writeProofs } from './proofs.ts'
+
+export interface ExportOptions extends NetworkOptions {
+  readonly out: string
+}
+
+export interface Exported {
+  /** The name of the electorate, in a poll. */
+  readonly electorate?: string
+  readonly archive: string
+  /** The file of factor proofs beside the archive. Undefined if the election has none. */
+  readonly proofs: string | undefined
+  readonly bytes: number
+  readonly record: ElectionRecord
+  /** Whether it extends an earlier archive in the same file. */
+  readonly isUpdate: boolean
+}
+
+/** Writes the archive of an election into a file, or the archives of a poll's electorates into a directory. */
+export function exportArchives(
+  id: string,
+  options: ExportOptions,
+  desk: Desk,
+): Promise<{ readonly isPoll: boolean; readonly archives: readonly Exported[] }> {
+  const { out } = options
+  return withNetwork(options, desk, async ({ client }) => {
+    const poll = await pollOf(client, id)
+    if (poll === undefined) return { isPoll: false, archives: [await exportTo(client, id, out, desk)] }
+    await makePrivateDirectory(out)
+    const archives: Exported[] = []
+    const digits = String(poll.electorates.length).length
+    for (const [i, { name, read }] of poll.electorates.entries()) {
+      const { draft, board, phase } = read.record
+      const path = join(out, `${String(i + 1).padStart(digits, '0')}-${fileName(name)}.bel`)
+      if (board === undefined) desk.warn(`${oneLine(name)} has no archive: it is ${phase}`)
+      else archives.push({ electorate: name, ...(await exportTo(client, draft.uuid, path, desk)) })
+    }
+    if (archives.length > 0) return { isPoll: true, archives }
+    throw new OfficeError('not-open', `no electorate of ${oneLine(poll.name)} has opened yet`)
+  })
+}
+
+/** Writes an archive and its factor proofs. If the file is an earlier archive, the new one must extend it (T25). */
+async function exportTo(client: Client, uuid: string, out: string, desk: Desk): Promise<Exported> {
+  const isUpdate = await stat(out).then(
+    () => true,
+    () => false,
+  )
+  const { record, bytes } = await replaceFileBy(out, async (draft) => {
+    const exported = await fetchArchive(client, uuid, draft, desk)
+    if (isUpdate) checkExtends(out, draft.path, exported.record.paper?.leftOut ?? 0)
+    return exported
+  })
+  return { archive: out, proofs: await writeProofs(out, proofsFileOf(record)), bytes, record, isUpdate }
+}
+
+/** Writes the certified archive to a file as it arrives, and reports progress from time to time. */
+export async function fetchArchive(
+  client: Client,
+  uuid: string,
+  sink: ArchiveSink,
+  desk: Desk,
+): Promise<CertifiedExport> {
+  const signal = desk.signal()
+  const tell = slowProgress(desk)
+  const exported = client.exportTo(uuid, sink, {
+    signal,
+    onProgress: ({ events, of, bytes }) =>
+      tell(() => `export: ${events} of ${of} events, ${Math.round(bytes / 1e6)} MB`, events / of),
+    onBusy: () => desk.progress('export: the peers are busy with other archives; asking again in a moment'),
+  })
+  return orFail(
+    await exported.catch((error: unknown) => {
+      if (!signal.aborted) throw error
+      throw new OfficeError('interrupted', 'stopped on request; no archive was written')
+    }),
+  )
+}
+
+function checkExtends(path: string, draft: string, leftOut: number): void {
+  const compared = withFile(path, (earlier) => withFile(draft, (later) => compareArchives(earlier, later)))
+  if (!compared.ok)
+    throw new OfficeError(
+      'file-exists',
+      `${path} exists, but it is not an earlier archive of this election (${compared.error.detail}); name another file`,
+    )
+  const [first, ...more] = compared.value
+  if (first === undefined) return
+  if (leftOut > 0)
+    throw new OfficeError(
+      'file-exists',
+      `when the election closed, ${leftOut} ballots of voters who voted on paper were removed from the board, so it no longer extends ${path}; name another file, and run psephos verify to check that nothing else is missing`,
+    )
+  const others = more.length === 0 ? '' : `, and ${more.length} more`
+  throw new OfficeError(
+    'board-changed',
+    `the board does not extend the archive in ${path}: ${first}${others}; keep that file: if it is from this election, it is evidence that the board was changed`,
+  )
+}

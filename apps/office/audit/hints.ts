@@ -1,0 +1,66 @@
+/** Writes the hints of an archive on all cores. That takes about as long as an audit without hints. */
+import {
+  BALLOTS_AT_ONCE,
+  ballotCount,
+  createHintMaker,
+  openAudit,
+} from '../../../core/election/audit/index.ts'
+import { type Draft, replaceFileBy } from '../files.ts'
+import { type Desk, slowProgress } from '../prompter.ts'
+import { type MadeHints, nextBallots } from './audit-task.ts'
+import { startAuditThreads } from './audit-threads.ts'
+import { openShared, sourceOfShared } from './file-source.ts'
+
+/** The file for the hints of an archive: `election.hints` beside `election.bel`. */
+export function hintsPath(archive: string): string {
+  return `${archive.replace(/\.bel$/, '')}.hints`
+}
+
+/** Writes the hints of an archive beside it, and returns their path. Undefined if the questions of the election have none. */
+export async function writeHints(
+  archive: string,
+  desk: Pick<Desk, 'progress' | 'signal'>,
+): Promise<string | undefined> {
+  const file = await openShared(archive)
+  const { work } = openAudit(sourceOfShared(file))
+  const maker = createHintMaker(work)
+  if (maker === undefined) return undefined
+  const ballots = ballotCount(work)
+  const threads = startAuditThreads(file.length)
+  const path = hintsPath(archive)
+  const tell = slowProgress(desk)
+  const write = async (draft: Draft): Promise<void> => {
+    await draft.write(maker.head)
+    const made = new Map<number, MadeHints>()
+    let written = 0
+    const flush = async (): Promise<void> => {
+      for (let next = made.get(written); next !== undefined; next = made.get(written)) {
+        made.delete(written)
+        await draft.write(next.hints)
+        written = next.to
+      }
+      tell(() => `hints: ${written} of ${ballots} ballots`, written / ballots)
+      desk.signal().throwIfAborted()
+    }
+    const { archive: _, ...lists } = work
+    const task = { archive: file, work: lists, taken: new Int32Array(new SharedArrayBuffer(4)) }
+    threads.makeHints(task, (some) => made.set(some.from, some))
+    for (let some = nextBallots(task); some !== undefined; some = nextBallots(task)) {
+      const [from, to] = some
+      made.set(from, { from, to, hints: maker.make(from, to) })
+      // Lets the hints of the other threads arrive.
+      await new Promise((resolve) => setImmediate(resolve))
+      await flush()
+    }
+    await threads.ended
+    await flush()
+    // If a thread failed, its hints are missing.
+    while (written < ballots) {
+      const to = Math.min(written + BALLOTS_AT_ONCE, ballots)
+      made.set(written, { from: written, to, hints: maker.make(written, to) })
+      await flush()
+    }
+  }
+  await replaceFileBy(path, write).finally(threads.stop)
+  return path
+}

@@ -1,0 +1,49 @@
+/** The votes for rankings and grades, counted by the method of their question. This loads all counting methods, so only audits of such elections import it. */
+import {
+  blankIn,
+  countNumbers,
+  explainNumbers,
+  type Numbers,
+  PLAIN_ENGLISH,
+} from '../../../client/counting/index.ts'
+import { exchangeIn, type NumbersQuestion } from '../../../core/election/any/index.ts'
+import type { Method } from '../../../core/election/counting/index.ts'
+import { partsText } from '../counting/parts-text.ts'
+
+/** What the JSON of commands says of rankings or grades, besides the question. */
+export interface NumbersResult {
+  readonly ballots?: {
+    readonly all: number
+    readonly blank: number
+    readonly valid?: number
+    readonly invalid?: number
+  }
+  /** The number of credentials that came out of an exchange. */
+  readonly exchanged?: number
+  readonly method?: Method
+  readonly winners?: readonly string[]
+  /** People also voted on paper, so `winners` are not those of the election. */
+  readonly lacksPaperBallots?: true
+}
+
+/** Explains the count of rankings or grades. `hasPaper`: whether people also voted on paper, if that is known. */
+export function numbersText(question: NumbersQuestion, ballots: Numbers, hasPaper?: boolean): string {
+  const text = partsText(explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper))
+  if (hasPaper !== undefined) return text
+  // An archive does not say whether people voted on paper.
+  return exchangeIn([question]) === undefined ? `${text}\n\n${PLAIN_ENGLISH.texts.paperUnknown}` : text
+}
+
+export function numbersJson(question: NumbersQuestion, votes: Numbers, hasPaper = false): NumbersResult {
+  if (exchangeIn([question]) !== undefined) return { exchanged: votes.length }
+  const ballots = { all: votes.length, blank: blankIn(votes) }
+  const counted = countNumbers(question, votes)
+  if (counted === undefined) return { ballots }
+  const { valid, invalid, winners } = counted.outcome
+  return {
+    ballots: { ...ballots, valid, invalid: invalid.length },
+    method: counted.method,
+    winners: winners.map((answer) => question.answers[answer]!),
+    ...(hasPaper && { lacksPaperBallots: true }),
+  }
+}

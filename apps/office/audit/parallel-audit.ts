@@ -1,0 +1,97 @@
+/**
+ * An audit on several cores. This thread opens the archive while the others check the roll. Then all examine ballots: each thread takes the next few when it is free, so
+ * all of them end at about the same time, even if one started late.
+ */
+import type { Audit, AuditReport, BallotsSeen, Progress } from '../../../core/election/audit/index.ts'
+import {
+  BALLOTS_AT_ONCE,
+  ballotCount,
+  findBadCredential,
+  findRoll,
+  openAudit,
+  rollAt,
+} from '../../../core/election/audit/index.ts'
+import { nextBallots } from './audit-task.ts'
+import { type AuditThreads, sharedBytes } from './audit-threads.ts'
+import { type SharedArchive, type SharedFile, sourceOfShared } from './file-source.ts'
+import { examinerOf } from './task-examiner.ts'
+
+/** The files that can come with an archive. */
+export interface Beside {
+  readonly hints?: SharedFile | undefined
+  /** The content of the file of factor proofs. */
+  readonly proofs?: Uint8Array | undefined
+}
+
+/** Audits an archive with the help of `threads`, and stops them at the end. This thread does the work of a thread that fails. */
+export async function auditWith(
+  threads: AuditThreads,
+  archive: SharedArchive,
+  onProgress: Progress,
+  signal?: AbortSignal,
+  { hints, proofs }: Beside = {},
+): Promise<AuditReport> {
+  const all = threads.count > 0 ? shared(archive) : archive
+  const source = sourceOfShared(all)
+  const taken = new Int32Array(new SharedArrayBuffer(4))
+  let onEnd = (): void => {}
+  const allSeen = new Promise<void>((resolve) => {
+    onEnd = resolve
+  })
+  /** What was found before the roll was judged. */
+  let early: BallotsSeen[] | undefined = []
+  const take = (seen: BallotsSeen): void => {
+    if (early !== undefined) {
+      early.push(seen)
+      return
+    }
+    audit.take(seen)
+    onProgress(audit.done, ballots)
+    if (audit.done === ballots) onEnd()
+  }
+  const judgeRoll = (bad: Parameters<Audit['judgeRoll']>[0]): void => {
+    if (early === undefined) return
+    audit.judgeRoll(bad)
+    const waiting = early
+    early = undefined
+    for (const seen of waiting) take(seen)
+  }
+  const judgeRollHere = (): void => {
+    if (early !== undefined) judgeRoll(audit.roll && findBadCredential(rollAt(source, audit.roll)))
+  }
+  const roll = threads.count > 0 ? findRoll(source) : undefined
+  if (roll !== undefined) threads.checkRoll(all, roll, judgeRoll)
+  const audit = openAudit(source, {
+    rollElsewhere: true,
+    onWork: ({ archive: _, ...work }) => threads.examine({ archive: all, work, taken, hints }, take),
+  })
+  // The others have checked another roll if the archive is damaged.
+  if (roll === undefined || audit.roll?.at !== roll.at) judgeRollHere()
+  const stopIfAsked = (): void => {
+    if (signal?.aborted) threads.stop()
+    signal?.throwIfAborted()
+  }
+  const ballots = ballotCount(audit.work)
+  const { archive: _, ...work } = audit.work
+  const task = { archive: all, work, taken, hints }
+  const examine = examinerOf(task)
+  for (let some = nextBallots(task); some !== undefined; some = nextBallots(task)) {
+    take(examine(...some))
+    // Lets the findings of the other threads arrive.
+    await new Promise((resolve) => setImmediate(resolve))
+    stopIfAsked()
+  }
+  if (early !== undefined || audit.done < ballots) await Promise.race([allSeen, threads.ended])
+  judgeRollHere()
+  stopIfAsked()
+  while (audit.done < ballots) take(examine(audit.done, Math.min(audit.done + BALLOTS_AT_ONCE, ballots)))
+  threads.stop()
+  return audit.report(proofs)
+}
+
+function shared(archive: SharedArchive): SharedArchive {
+  if (!(archive instanceof Uint8Array) || archive.buffer instanceof SharedArrayBuffer) return archive
+  const bytes = sharedBytes(archive.length)
+  bytes.set(archive)
+  return bytes
+}

@@ -1,0 +1,45 @@
+/** What an audited archive says was voted, question by question, for the terminal and for scripts. */
+import type { QuestionOutcome } from '../../../core/election/audit/index.ts'
+import { resultTable } from '../result-table.ts'
+import { indent, oneLine, toInteger } from '../text.ts'
+import type { NumbersResult } from './numbers-results.ts'
+
+/** Formats the votes for each question that has some. `hasPaper`: whether people also voted on paper, if known. */
+export async function resultsText(outcomes: readonly QuestionOutcome[], hasPaper?: boolean): Promise<string> {
+  return (await Promise.all(outcomes.map((outcome) => outcomeText(outcome, hasPaper)))).join('\n\n')
+}
+
+async function outcomeText({ type, question, votes }: QuestionOutcome, hasPaper?: boolean): Promise<string> {
+  if (votes === undefined) return oneLine(question.question)
+  if (type === 'NonHomomorphic') {
+    const { numbersText } = await import('./numbers-results.ts')
+    return `${oneLine(question.question)}\n\n${indent(numbersText(question, votes, hasPaper))}`
+  }
+  return resultTable([question], [type === 'Lists' ? votes.flat() : votes])
+}
+
+/** A question with its votes in the JSON of commands. Those of rankings and grades are numbers of ballots. */
+export interface QuestionResult extends NumbersResult {
+  readonly type: QuestionOutcome['type']
+  readonly question: string
+  readonly answers: readonly unknown[]
+  readonly votes?: readonly unknown[]
+}
+
+export function resultsJson(
+  outcomes: readonly QuestionOutcome[],
+  hasPaper?: boolean,
+): Promise<readonly QuestionResult[]> {
+  return Promise.all(
+    outcomes.map(async ({ type, question, votes }): Promise<QuestionResult> => {
+      const asked = { type, question: question.question, answers: question.answers }
+      if (votes === undefined) return asked
+      if (type === 'NonHomomorphic') {
+        const { numbersJson } = await import('./numbers-results.ts')
+        return { ...asked, ...numbersJson(question, votes, hasPaper) }
+      }
+      if (type === 'Lists') return { ...asked, votes: votes.map((row) => row.map(toInteger)) }
+      return { ...asked, votes: votes.map(toInteger) }
+    }),
+  )
+}

@@ -1,0 +1,21 @@
+/** Examines ballots for a task, on any thread. */
+import { type BallotsSeen, createExaminer } from '../../../core/election/audit/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import type { AuditTask } from './audit-task.ts'
+import { fileSource, sourceOfShared } from './file-source.ts'
+
+/** What is read at once of a file of hints: those of a group of ballots with a few choices. */
+const HINTS_PIECE_BYTES: number = 256 * 1024
+
+export function examinerOf({
+  archive,
+  work,
+  hints,
+}: Omit<AuditTask, 'taken'>): (from: number, to: number) => BallotsSeen {
+  const source = hints && fileSource(hints.path, hints.file, hints.length, HINTS_PIECE_BYTES)
+  return createExaminer(
+    { ...work, archive: sourceOfShared(archive) },
+    undefined,
+    source && { source, random: systemRandom },
+  )
+}

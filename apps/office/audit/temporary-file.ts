@@ -1,0 +1,52 @@
+/**
+ * A temporary file for an archive that a command examines and does not keep. On most systems the file loses its name at once,
+ * so the system removes it even if the process is killed.
+ */
+import { mkdtemp, open, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { ArchiveSink } from '../../../client/index.ts'
+import { OfficeError } from '../error.ts'
+import type { SharedFile } from './file-source.ts'
+
+export interface TemporaryFile extends ArchiveSink {
+  /** The written bytes, for all threads of this process. */
+  readonly shared: () => SharedFile
+}
+
+/** Runs `use` with an empty file in the system's temporary directory, and removes the file afterwards. */
+export async function withTemporaryFile<T>(use: (file: TemporaryFile) => Promise<T>): Promise<T> {
+  const failed = (error: unknown): never => {
+    const reason = error instanceof Error ? error.message : String(error)
+    throw new OfficeError(
+      'file-unwritable',
+      `the archive does not fit into ${tmpdir()} (${reason}); set the environment variable TMPDIR to a directory with more space`,
+    )
+  }
+  const directory = await mkdtemp(join(tmpdir(), 'psephos-')).catch(failed)
+  const remove = (): Promise<void> => rm(directory, { recursive: true, force: true })
+  try {
+    const path = join(directory, 'archive.bel')
+    const file = await open(path, 'ax+', 0o600).catch(failed)
+    try {
+      // Windows cannot remove an open file, so there it is removed at the end.
+      await remove().catch(() => {})
+      let length = 0
+      return await use({
+        write: async (piece) => {
+          await file.appendFile(piece).catch(failed)
+          length += piece.length
+        },
+        restart: async () => {
+          await file.truncate(0).catch(failed)
+          length = 0
+        },
+        shared: () => ({ path: 'the archive', file: file.fd, length }),
+      })
+    } finally {
+      await file.close()
+    }
+  } finally {
+    await remove()
+  }
+}

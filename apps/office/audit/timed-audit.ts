@@ -1,0 +1,107 @@
+/** Audits on all cores, measures the time, and describes the findings for people and scripts. */
+import {
+  type AuditCheck,
+  type AuditReport,
+  auditArchive,
+  isNotYet,
+  type Progress,
+} from '../../../core/election/audit/index.ts'
+import { OfficeError } from '../error.ts'
+import { type Desk, slowProgress } from '../prompter.ts'
+import { count, oneLine, table } from '../text.ts'
+import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
+import { type SharedArchive, sourceOfShared } from './file-source.ts'
+import { auditWith, type Beside } from './parallel-audit.ts'
+import { type QuestionResult, resultsJson, resultsText } from './results.ts'
+
+/** What `psephos audit --json` prints. */
+export interface AuditSummary {
+  readonly ok: boolean
+  readonly election: string
+  readonly ballots: number
+  readonly checks: readonly { readonly name: string; readonly ok: boolean; readonly detail?: string }[]
+  /** The trustees whose decryptions came without a factor proof. Absent if there are none. */
+  readonly unproven?: readonly number[]
+  /** The decrypted rankings and grades that no honest device writes, if a decryption is unproven. */
+  readonly irregular?: number
+  /** The result, if every check passed. */
+  readonly results?: readonly QuestionResult[]
+  readonly seconds: number
+  readonly ballotsPerSecond: number
+}
+
+export interface TimedAudit {
+  readonly report: AuditReport
+  readonly summary: AuditSummary
+}
+
+/** Audits an archive, and reports progress if that takes long. Stops `threads` at the end. */
+export async function timedAudit(
+  archive: SharedArchive,
+  desk: Pick<Desk, 'progress'>,
+  threads: AuditThreads = startAuditThreads(archive.length),
+  signal?: AbortSignal,
+  beside: Beside = {},
+): Promise<TimedAudit> {
+  const start = performance.now()
+  const tell = slowProgress(desk)
+  const onProgress: Progress = (verified, ballots) =>
+    tell(() => `audit: ${verified} of ${ballots} ballots verified`, verified / ballots)
+  const report =
+    threads.count > 0 || signal !== undefined || beside.hints !== undefined
+      ? await auditWith(threads, archive, onProgress, signal, beside).catch((error: unknown) => {
+          if (!signal?.aborted) throw error
+          throw new OfficeError('interrupted', 'stopped on request before all was verified')
+        })
+      : auditArchive(sourceOfShared(archive), onProgress, undefined, beside.proofs)
+  const seconds = (performance.now() - start) / 1000
+  const { ok, election, ballots, unproven, irregular } = report
+  const checks = report.checks.map(({ id, name, ok, detail }) => {
+    return { name: `${id} ${name}`, ok, ...(detail === undefined ? {} : { detail }) }
+  })
+  const ballotsPerSecond = seconds > 0 ? Math.round((10 * ballots) / seconds) / 10 : 0
+  const summary = {
+    ok,
+    election,
+    ballots,
+    checks,
+    ...(unproven && { unproven }),
+    ...(irregular !== undefined && { irregular }),
+    ...(ok && report.result !== undefined && { results: await resultsJson(report.outcomes) }),
+    seconds: Math.round(seconds * 1000) / 1000,
+    ballotsPerSecond,
+  }
+  return { report, summary }
+}
+
+const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
+
+/** `hasPaper`: whether people also voted on paper. An archive alone does not say that. */
+export async function auditText({ report, summary }: TimedAudit, hasPaper?: boolean): Promise<string> {
+  const { ok, result, counted } = report
+  return [
+    `${oneLine(report.name)} (${report.election})`,
+    checksTable(report.checks),
+    ...notesOf(report.checks),
+    ...(result !== undefined && ok ? [await resultsText(report.outcomes, hasPaper)] : []),
+    `${ok ? 'All checks passed' : 'NOT SOUND'}: ${count(report.ballots, 'ballot')}, ${counted} counted${
+      result === undefined ? ', no result yet' : ''
+    }; ${summary.seconds} s, ${summary.ballotsPerSecond} ballots/s`,
+    ...(ok && report.unproven !== undefined ? [UNPROVEN] : []),
+  ].join('\n\n')
+}
+
+/** What an audit found besides failures and parts that do not exist yet. */
+function notesOf(checks: readonly AuditCheck[]): readonly string[] {
+  const notes = checks.filter(({ ok, detail }) => ok && detail !== undefined && !isNotYet(detail))
+  return notes.length === 0
+    ? []
+    : [notes.map(({ id, detail }) => oneLine(`Note on ${id}: ${detail}`)).join('\n')]
+}
+
+export function checksTable(checks: readonly AuditCheck[]): string {
+  const rows = checks.map(({ id, name, ok, detail }) => {
+    return [id, ok ? 'yes' : 'NO', ok || detail === undefined ? name : `${name}: ${detail}`]
+  })
+  return table([['check', 'ok', 'what'], ...rows])
+}

@@ -1,0 +1,67 @@
+/**
+ * Fetches the whole public record of an election and runs every check of an audit on it. Peers may lie, so the record is
+ * certified first: its last event must be the one that a quorum of the validators signed.
+ */
+
+import { type CertifiedExport, differenceOf, proofsFileOf, type Urn } from '../../../client/index.ts'
+import type { Genesis } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../error.ts'
+import { type NetworkOptions, withNetwork } from '../network.ts'
+import type { Desk } from '../prompter.ts'
+import { oneLine } from '../text.ts'
+import { startAuditThreads } from './audit-threads.ts'
+import { fetchArchive } from './export.ts'
+import { sourceOfShared } from './file-source.ts'
+import { withTemporaryFile } from './temporary-file.ts'
+import { type TimedAudit, timedAudit } from './timed-audit.ts'
+
+export interface VerifyOptions extends NetworkOptions {
+  readonly threads?: number
+}
+
+export interface VerifiedElection {
+  readonly certified: CertifiedExport
+  /** The validators and parameters of the height that certifies the record. */
+  readonly genesis: Genesis
+  /** Undefined if nobody voted on paper. */
+  readonly urn: Urn | undefined
+  readonly audit: TimedAudit
+  readonly problem: string | undefined
+}
+
+export function verifyElection(uuid: string, options: VerifyOptions, desk: Desk): Promise<VerifiedElection> {
+  return withTemporaryFile(async (file) => {
+    const { certified, genesis, urn } = await withNetwork(options, desk, async ({ client }) => {
+      desk.progress('fetching the record of the election, and the head that certifies it')
+      const certified = await fetchArchive(client, uuid, file, desk)
+      const urn = await client.urn({ record: certified.record, archive: sourceOfShared(file.shared()) })
+      if (!urn.ok && urn.error.code === 'urn-wrong') throw auditFailure(urn.error.detail)
+      return { certified, genesis: orFail(await client.genesis()), urn: orFail(urn) }
+    })
+    const { bytes, record, height } = certified
+    desk.progress(`${bytes} bytes, ${record.ballots} ballots, certified at height ${height}; verifying`)
+    const threads = startAuditThreads(bytes, options.threads)
+    const audit = await timedAudit(file.shared(), desk, threads, desk.signal(), {
+      proofs: proofsFileOf(record),
+    })
+    return { certified, genesis: genesis.at(height), urn, audit, problem: problemOf(certified, audit) }
+  })
+}
+
+/** The error for a record that a quorum certified although it is not sound. */
+export function auditFailure(problem: string): OfficeError {
+  return new OfficeError(
+    'audit-failed',
+    `${problem}. A quorum certified this record although it is not sound. Save it with psephos export: it is evidence against more than a third of the validators`,
+  )
+}
+
+/** The first failed check, or else in what the archive differs from the certified record. */
+export function problemOf(
+  { record }: Pick<CertifiedExport, 'record'>,
+  { report }: TimedAudit,
+): string | undefined {
+  const failed = report.checks.find(({ ok }) => !ok)
+  if (failed !== undefined) return `${failed.id} ${failed.name}: ${oneLine(failed.detail ?? '')}`
+  return differenceOf(record, report)
+}

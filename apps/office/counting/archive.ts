@@ -1,0 +1,116 @@
+/** The result of a ranked or graded question in a Belenios archive. It is taken as the archive states it: `psephos audit` proves it. */
+
+import { fromUtf8, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
+import {
+  exchangeIn,
+  isNumbers,
+  type NumbersQuestion,
+  parseAnyElection,
+  statedMethod,
+} from '../../../core/election/any/index.ts'
+import type { Method } from '../../../core/election/counting/index.ts'
+import { archiveDirectory, isNamedByItsHash, parseEvent, parseSetup } from '../../../core/election/index.ts'
+import { oneLine } from '../text.ts'
+import { rowsOf } from './plain-lists.ts'
+import type { Rankings, RankingsRefusal } from './rankings.ts'
+
+export interface ArchivedRankings extends Rankings {
+  /** The method that the question names, as its server counts it. */
+  readonly method?: Method
+}
+
+/** Whether these bytes begin like a Belenios archive. */
+export function isArchive(bytes: Uint8Array): boolean {
+  return fromUtf8(bytes.subarray(0, 9)) === 'BELENIOS\0'
+}
+
+interface Ranked {
+  readonly number: number
+  readonly question: NumbersQuestion
+  readonly rows: unknown
+}
+
+/** Reads the votes for one question, by its number from 1. It need not be given if only one question is ranked or graded. */
+export function readArchivedRankings(
+  bytes: Uint8Array,
+  number: number | undefined,
+): Result<ArchivedRankings, RankingsRefusal> {
+  const questions = questionsIn(bytes)
+  if (!questions.ok) return questions
+  const [question, ...others] = questions.value.filter((one) => number === undefined || one.number === number)
+  const known = questions.value.map((one) => `${one.number} "${oneLine(one.question.question)}"`).join(', ')
+  if (question === undefined || others.length > 0)
+    return refuse(
+      'rankings-invalid',
+      known === ''
+        ? 'voters ranked or graded nothing in this election; psephos audit shows its result'
+        : `these questions are ranked or graded: ${known}; choose one with --question`,
+    )
+  const { question: asked, rows } = question
+  const { answers } = asked
+  const isEmpty = Array.isArray(rows) && rows.length === 0
+  const ballots = isEmpty ? [] : rowsOf(rows)
+  if (ballots === undefined || ballots.some((ballot) => ballot.length !== answers.length))
+    return refuse('rankings-invalid', `the result of question ${question.number} is malformed`)
+  const stated = statedMethod(asked)
+  const grades = gradesIn(asked)
+  return ok({
+    title: asked.question,
+    answers,
+    ballots,
+    ...(stated?.settings.seats !== undefined && { seats: stated.settings.seats }),
+    ...(grades !== undefined && { grades }),
+    ...(stated !== undefined && { method: stated.method, settings: stated.settings }),
+    account: ['the result that the archive states; psephos audit proves it'],
+    isDoubtful: false,
+  })
+}
+
+/** Returns the names of the grades, which are the only list of texts in the extra fields of a question. */
+function gradesIn({ extra }: NumbersQuestion): readonly string[] | undefined {
+  return Object.values(Object(jsonOf(extra ?? ''))).find(isTexts)
+}
+
+function isTexts(value: unknown): value is readonly string[] {
+  return Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === 'string')
+}
+
+function questionsIn(bytes: Uint8Array): Result<readonly Ranked[], RankingsRefusal> {
+  const directory = archiveDirectory(bytes)
+  if (!directory.ok) return directory
+  const { files } = directory.value
+  const textOf = (hash: Uint8Array | undefined): string => {
+    const name = hash === undefined ? '' : toHex(hash)
+    const file = files.find((one) => one.kind === 'data' && one.hash === name && isNamedByItsHash(one))
+    return (file && fromUtf8(file.content)) ?? ''
+  }
+  const payloadOf = (type: string): string => {
+    for (const file of files) {
+      const event = file.kind === 'event' ? parseEvent(fromUtf8(file.content) ?? '') : undefined
+      if (event?.ok && event.value.type === type) return textOf(event.value.payload)
+    }
+    return ''
+  }
+  const result = payloadOf('Result')
+  if (result === '') return refuse('rankings-invalid', 'this election has no result yet')
+  const setup = parseSetup(payloadOf('Setup'))
+  const election = setup.ok ? parseAnyElection(textOf(setup.value.election)) : setup
+  const rows = (jsonOf(result) as { result?: unknown } | undefined)?.result
+  if (!election.ok || !Array.isArray(rows))
+    return refuse('rankings-invalid', 'the archive is malformed; psephos audit says where')
+  if (exchangeIn(election.value.questions) !== undefined)
+    return refuse('rankings-invalid', 'this is an exchange of credentials, in which nobody ranked anything')
+  return ok(
+    election.value.questions.flatMap((question, i) =>
+      isNumbers(question) ? [{ number: i + 1, question, rows: rows[i] }] : [],
+    ),
+  )
+}
+
+function jsonOf(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}

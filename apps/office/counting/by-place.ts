@@ -1,0 +1,78 @@
+/** Rankings whose columns are the places, with answers in their cells. */
+import { ok, refuse } from '../../../core/base/index.ts'
+import type { Row } from '../reading/table.ts'
+import { listText } from './figures.ts'
+import { type Column, leftOutText, type Table } from './layout.ts'
+import type { CellReader } from './places.ts'
+import type { ReadRankings } from './rankings.ts'
+
+/** Reads the cells of these columns as the answers in the first, second and later places. */
+export function byPlace(
+  { rows, columns, reader: { key, names: namesIn } }: Table,
+  places: readonly Column[],
+  copies: Column | undefined,
+): ReadRankings {
+  const grades = gradesIn(rows, places, key)
+  if (grades !== undefined)
+    return refuse(
+      'rankings-invalid',
+      `its cells seem to have grades; name them, best first: --grades "${grades.join(', ')}"`,
+    )
+  const written = places.flatMap(({ cells }) => cells.flatMap(namesIn))
+  const names = new Map<string, string>()
+  for (const name of new Set(written)) if (!names.has(key(name))) names.set(key(name), name)
+  const keys = [...names.keys()].sort()
+  if (keys.length > NAMES_MAX)
+    return refuse(
+      'rankings-invalid',
+      `its columns have ${keys.length} different texts, which cannot all be answers; keep only the columns with rankings`,
+    )
+  if (rows.length > FEW_ROWS && written.length < MENTIONS_MIN * keys.length)
+    return refuse(
+      'rankings-invalid',
+      'nearly every row has other texts, so these are no rankings; psephos count --help shows how a list looks',
+    )
+  const numbers = new Map(keys.map((one, answer) => [one, answer]))
+  const ballots = rows.map(({ cells }) => {
+    const ballot = keys.map(() => 0)
+    for (const [place, { at }] of places.entries())
+      for (const name of namesIn(cells[at] ?? '')) {
+        const answer = numbers.get(key(name))!
+        if (ballot[answer] === 0) ballot[answer] = place + 1
+      }
+    return ballot
+  })
+  return ok({
+    answers: keys.map((key) => names.get(key)!),
+    ballots,
+    lines: rows.map(({ number }) => number),
+    account: [
+      `a row for each ballot, with the answers from the first to the last place`,
+      `${keys.length} different answers: ${listText(keys.map((one) => names.get(one)!))}`,
+      ...leftOutText(columns, [copies, ...places]),
+    ],
+    // A name that somebody misspelled is one more answer.
+    isDoubtful: true,
+  })
+}
+
+/** Returns the words in the cells if many rows have one of them twice, as only grades are. */
+function gradesIn(
+  rows: readonly Row[],
+  places: readonly Column[],
+  key: CellReader['key'],
+): readonly string[] | undefined {
+  const words = rows.map(({ cells }) => places.map(({ at }) => cells[at] ?? '').filter((cell) => cell !== ''))
+  const repeating = words.filter((row) => new Set(row.map(key)).size < row.length).length
+  return repeating > rows.length / 4 ? [...new Set(words.flat())].slice(0, GRADES_MAX) : undefined
+}
+
+/** Grades that an error names. */
+const GRADES_MAX = 10
+
+/** How often the answers of real ballots occur on average, unless there are only a few ballots. */
+const MENTIONS_MIN = 1.5
+const FEW_ROWS = 4
+
+/** More answers than any ballot has: then the texts are something else. */
+const NAMES_MAX = 100

@@ -1,0 +1,47 @@
+/** Writes tables of figures, and lists of names. */
+import { PLAIN_ENGLISH } from '../../../client/counting/index.ts'
+import { indent, table } from '../text.ts'
+
+/** Characters of a name in a table. Answers can be whole sentences. */
+const NAME_WIDTH = 32
+
+/** Cuts a long name, so that a table with it fits a terminal. */
+export function shortName(name: string): string {
+  const letters = [...name]
+  return letters.length > NAME_WIDTH ? `${letters.slice(0, NAME_WIDTH - 1).join('')}…` : name
+}
+
+/** Formats a table whose first columns are text and whose other ones are numbers, in any form. */
+export function figuresTable(rows: readonly (readonly string[])[], textColumns = 1): string {
+  const widths = widthsOf(rows)
+  return indent(
+    table(rows.map((row) => row.map((cell, i) => (i < textColumns ? cell : cell.padStart(widths[i]!))))),
+  )
+}
+
+/** Characters beside each other in a terminal. */
+const WIDTH = 100
+
+/** Divides a table that is too wide into several ones. Each of them has the columns of text. */
+export function dividedTable(
+  rows: readonly (readonly string[])[],
+  textColumns: number,
+): readonly (readonly (readonly string[])[])[] {
+  const widths = widthsOf(rows).map((width) => width + 2)
+  const sum = (some: readonly number[]): number => some.reduce((all, width) => all + width, 0)
+  const texts = sum(widths.slice(0, textColumns))
+  const tables: (readonly (readonly string[])[])[] = []
+  for (let from = textColumns, to = from; from < widths.length || tables.length === 0; from = to) {
+    to = from + 1
+    while (to < widths.length && texts + sum(widths.slice(from, to + 1)) <= WIDTH) to++
+    tables.push(rows.map((row) => [...row.slice(0, textColumns), ...row.slice(from, to)]))
+  }
+  return tables
+}
+
+function widthsOf(rows: readonly (readonly string[])[]): readonly number[] {
+  return (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => [...(row[i] ?? '')].length)))
+}
+
+/** Joins names as in a sentence: "Ann, Bob and Cy". Names with commas get semicolons between them. */
+export const listText: (names: readonly string[]) => string = PLAIN_ENGLISH.all

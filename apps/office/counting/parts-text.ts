@@ -1,0 +1,43 @@
+/** Writes the explanation of a count as plain text. */
+
+import type { CountPart, PicturePart } from '../../../client/counting/index.ts'
+import { oneLine } from '../text.ts'
+import { dividedTable, figuresTable, shortName } from './figures.ts'
+
+export function partsText(parts: readonly CountPart[]): string {
+  return parts.map(partText).join('\n\n')
+}
+
+function partText(part: CountPart): string {
+  if (part.kind === 'text') return part.lines.map(oneLine).join('\n')
+  if (part.kind === 'picture') return `${part.caption}\n\n${pictureText(part)}`
+  const rows = [
+    part.head.map((name) => name.toLowerCase()),
+    ...part.rows.map((row) => row.map((cell, i) => (i < part.texts ? shortName(cell) : cell))),
+  ]
+  const tables = dividedTable(rows, part.texts).map((table) => figuresTable(table, part.texts))
+  return `${part.caption}:\n\n${tables.join('\n\n')}`
+}
+
+/** Characters of a picture on each side of its middle. */
+const HALF = 20
+
+/** Draws the grades of evenly spaced ballots, as digits or letters, with the middle grade in brackets. */
+function pictureText({ rows }: PicturePart): string {
+  const pictures = rows.map(({ answer, counts, middle }) => {
+    const ballots = counts.reduce((sum, count) => sum + count, 0)
+    const gradeAt = (ballot: number): number => {
+      let before = ballot
+      return counts.findIndex((count) => {
+        before -= count
+        return before < 0
+      })
+    }
+    const side = (from: number): string =>
+      Array.from({ length: HALF }, (_, i) =>
+        (gradeAt(Math.floor(((from + i + 0.5) * ballots) / (2 * HALF))) + 1).toString(36),
+      ).join('')
+    return [shortName(answer), `${side(0)}[${middle.toString(36)}]${side(HALF)}`]
+  })
+  return figuresTable([['answer', 'grades'], ...pictures], 2)
+}

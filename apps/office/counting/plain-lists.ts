@@ -1,0 +1,66 @@
+/** Ballots in JSON, as `belenios-tool method` reads them, and the tally sheets of Debian's votes. */
+import { ok, refuse } from '../../../core/base/index.ts'
+import type { Ballot } from '../../../core/election/counting/index.ts'
+import { COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
+import { numbered, type ReadRankings } from './rankings.ts'
+
+/** Reads `[[1,2,0],[2,1,3]]`: a row for each ballot, with a number for each answer. */
+export function readRows(text: string): ReadRankings {
+  let json: unknown
+  try {
+    json = JSON.parse(text)
+  } catch {
+    json = undefined
+  }
+  const ballots = rowsOf(json)
+  return ballots === undefined
+    ? refuse(
+        'rankings-invalid',
+        'it is not a list of ballots in JSON, such as [[1,2,0],[2,1,3]]: a row for each ballot, with a whole number for each answer',
+      )
+    : ok({
+        answers: numbered(ballots[0]?.length ?? 0),
+        ballots,
+        account: ['ballots in JSON, without names'],
+        isDoubtful: false,
+      })
+}
+
+/** Returns a parsed value as ballots; undefined if it is something else. */
+export function rowsOf(json: unknown): readonly Ballot[] | undefined {
+  if (!Array.isArray(json) || json.length === 0 || json.length > ROWS_MAX) return undefined
+  const answers = Array.isArray(json[0]) ? json[0].length : 0
+  const isBallot = (row: unknown): boolean =>
+    Array.isArray(row) &&
+    row.length === answers &&
+    row.every((number) => Number.isSafeInteger(number) && number >= 0)
+  return answers > 0 && answers <= COLUMNS_MAX && json.every(isBallot) ? (json as Ballot[]) : undefined
+}
+
+const TALLY_LINE = /^V: ([-0-9A-Z]+)\s+\S+\s*$/gm
+
+/** Whether a text is a tally sheet of Debian: lines such as `V: 21-3 <hash>`, with a character for the place of each answer. */
+export function isTallySheet(text: string): boolean {
+  return text.search(TALLY_LINE) !== -1
+}
+
+/** Reads a tally sheet of Debian. After the ninth place, the places are letters. Lines above the ballots name the answers: `Option 2--->: Ann`. */
+export function readTallySheet(text: string): ReadRankings {
+  const rows = [...text.matchAll(TALLY_LINE)].map(([, places = '']) =>
+    [...places].map((place) => (place === '-' ? 0 : Number.parseInt(place, 36))),
+  )
+  const answers = rows[0]?.length ?? 0
+  const odd = rows.findIndex((row) => row.length !== answers)
+  const names = [...text.matchAll(/Option \w-*>:\s*(.+?)\s*$/gm)].map(([, name = '']) => name)
+  return odd === -1
+    ? ok({
+        answers: names.length === answers ? names : numbered(answers),
+        ballots: rows,
+        account: ['a tally sheet of Debian'],
+        isDoubtful: false,
+      })
+    : refuse(
+        'rankings-invalid',
+        `ballot ${odd + 1} ranks ${rows[odd]!.length} answers, the first one ${answers}`,
+      )
+}

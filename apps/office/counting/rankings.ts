@@ -1,0 +1,53 @@
+/** Rankings, grades or points as they were understood from a file. */
+import type { Refusal, Result } from '../../../core/base/index.ts'
+import type { Ballot, CountSettings } from '../../../core/election/counting/index.ts'
+import type { ReadOptions } from '../reading/read.ts'
+
+export interface Rankings {
+  readonly title?: string
+  readonly answers: readonly string[]
+  /** A number for each answer: a place, a grade or points. */
+  readonly ballots: readonly Ballot[]
+  /** The line or row of each ballot, if it has one of its own. */
+  readonly lines?: readonly number[]
+  /** How many answers win, if the file says it. */
+  readonly seats?: number
+  /** Names of the grades, best first, if the file has them. */
+  readonly grades?: readonly string[]
+  /** How the election of an archive counts its ballots. */
+  readonly settings?: CountSettings
+  /** What was understood, in words. */
+  readonly account: readonly string[]
+  /** Whether a person should compare the account with the file before anything is counted. */
+  readonly isDoubtful: boolean
+}
+
+export interface RankingOptions extends ReadOptions {
+  /** The words for grades or places in the file, best first. */
+  readonly grades?: readonly string[]
+}
+
+export type RankingsRefusal = Refusal<string>
+export type ReadRankings = Result<Rankings, RankingsRefusal>
+
+/** A ballot that a file writes once for several voters: the answers in each place, from the first place on. */
+export interface CountedRanking {
+  readonly count: number
+  readonly places: readonly (readonly number[])[]
+}
+
+/** Writes each ranking as often as it was cast. Equal ballots are the same array, so that millions fit into memory. */
+export function ballotsOf(rankings: readonly CountedRanking[], answers: number): readonly Ballot[] {
+  return rankings.flatMap(({ count, places }) => {
+    const ballot = Array.from({ length: answers }, () => 0)
+    // An answer that is named twice keeps its better place.
+    for (const [place, equal] of places.entries())
+      for (const answer of equal) if (ballot[answer] === 0) ballot[answer] = place + 1
+    return Array.from({ length: count }, () => ballot)
+  })
+}
+
+/** Names answers for which the file has no names. */
+export function numbered(answers: number): readonly string[] {
+  return Array.from({ length: answers }, (_, i) => `answer ${i + 1}`)
+}

@@ -1,0 +1,178 @@
+/**
+ * Drafts an election together with its exchanges. The exchanges come first, so that nobody ever reads the election without them: a device would hand in a
+ * credential whose owner registrars know.
+ */
+import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
+import { exchangeIn, exchangeUuid } from '../../../core/election/any/index.ts'
+import { anyQuestionsJson } from '../../../core/election/index.ts'
+import { type ElectionDraft, exchangeFault, RELEASE, rulesOf } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../error.ts'
+import type { Connection } from '../network.ts'
+import type { Pen } from '../offices.ts'
+import type { Desk } from '../prompter.ts'
+import { versionIn } from '../risks.ts'
+import { count } from '../text.ts'
+import { contentOf, exchangeDrafts, uuidOfContents } from './exchange-drafts.ts'
+import type { ExchangeFields } from './exchange-field.ts'
+import {
+  type ElectionWithExchange,
+  type ExchangePlan,
+  type ExchangeSurroundings,
+  type ExchangeTimes,
+  planExchanges,
+} from './exchange-plan.ts'
+import { idTaken, knownUuids, sendDrafts } from './send-drafts.ts'
+
+/** An election and its exchanges, before they are drafted. */
+export interface ExchangedDraft {
+  readonly election: ElectionDraft
+  readonly plan: ExchangePlan
+  readonly exchanges: readonly ElectionDraft[]
+}
+
+/** What a draft file says. */
+export interface ExchangedFile {
+  readonly draft: ElectionDraft
+  /** Whether the file names the uuid. */
+  readonly isNamed: boolean
+  readonly exchange: ExchangeFields
+}
+
+/** Returns the value of a result, or fails with the name of the draft file. */
+type OfFile = <T>(result: Result<T, Refusal>) => T
+
+/** Plans the exchanges of an election. Fails if the network cannot hold them. */
+export async function planExchanged(
+  connection: Connection,
+  pen: Pen,
+  { draft, isNamed, exchange }: ExchangedFile,
+  surroundings: Omit<ExchangeSurroundings, 'drafted'>,
+  ofFile: OfFile,
+): Promise<ExchangedDraft> {
+  const origin = { networkId: connection.trust.networkId, administrator: pen.publicKey }
+  const election = isNamed ? draft : { ...draft, uuid: uuidOfContents(draft, exchange, origin) }
+  const [planned] = await planAll(connection, pen, [{ election, exchange }], surroundings, ofFile)
+  return planned!
+}
+
+/** Plans the exchanges of elections with the same times, such as those of a poll. All exchanges then have the same times, too. */
+export async function planAll(
+  connection: Connection,
+  pen: Pen,
+  elections: readonly ElectionWithExchange[],
+  surroundings: Omit<ExchangeSurroundings, 'drafted'>,
+  ofFile: OfFile,
+): Promise<readonly ExchangedDraft[]> {
+  await requireMixnet(connection)
+  const { election: first } = elections[0]!
+  const drafted = await draftedTimes(connection, first, 0, pen)
+  const planned = (draftedReserve?: ExchangeTimes): readonly ExchangePlan[] =>
+    ofFile(planExchanges(elections, { ...surroundings, drafted, draftedReserve }))
+  const firstReserve = planned()[0]!.sizes.reduce((sum, { groups }) => sum + groups, 0)
+  const plans = planned(drafted && (await draftedTimes(connection, first, firstReserve, pen)))
+  return plans.map((plan, i) => {
+    const { election } = elections[i]!
+    return { election, plan, exchanges: exchangeDrafts(election, plan) }
+  })
+}
+
+/** Exchanges are decrypted like rankings. */
+async function requireMixnet({ client }: Connection): Promise<void> {
+  const version = versionIn(orFail(await client.governance()))
+  if (rulesOf(RELEASE, version)?.hasAllQuestions !== true)
+    throw new OfficeError(
+      'wrong-version',
+      `this network has protocol version ${version}, and an exchange needs version 2; its validators decide on that (psephos governance --help). Without "exchange", registrars can see who voted`,
+    )
+}
+
+/** The times of an exchange that an interrupted command has drafted. Later ones must have the same. */
+async function draftedTimes(
+  { client }: Connection,
+  { uuid }: ElectionDraft,
+  number: number,
+  pen: Pen,
+): Promise<ExchangeTimes | undefined> {
+  const read = await client.election(exchangeUuid(uuid, number))
+  if (!read.ok && read.error.code === 'unknown-election') return undefined
+  const { record } = orFail(read)
+  if (!equalBytes(record.administrator, pen.publicKey)) return undefined
+  return number === 0 || exchangeIn(record.draft.questions)?.isReserve ? record.draft : undefined
+}
+
+/** Drafts whatever does not exist yet, and waits until everything is final. Returns the height of the election. */
+export async function draftExchanged(
+  connection: Connection,
+  exchanged: ExchangedDraft,
+  pen: Pen,
+  timeoutS: number,
+  desk: Pick<Desk, 'progress'>,
+): Promise<number> {
+  const { election } = exchanged
+  const known = await draftExchanges(connection, [exchanged], pen, timeoutS, desk)
+  if (known.has(election.uuid)) {
+    const { record, height } = orFail(await connection.client.election(election.uuid))
+    if (!equalBytes(record.administrator, pen.publicKey)) throw idTaken(record)
+    if (contentOf(record.draft) === contentOf(election)) return height
+    throw new OfficeError(
+      'election-exists',
+      `there is another election ${election.uuid}; leave "uuid" out of the draft, or choose another one`,
+    )
+  }
+  desk.progress(`drafting election ${election.uuid}`)
+  const [final] = await sendDrafts(connection, [election], pen, timeoutS)
+  return final?.height ?? 0
+}
+
+/** Drafts the exchanges that do not exist yet, and waits until they are final. Returns the uuids that the network had before. */
+export async function draftExchanges(
+  connection: Connection,
+  all: readonly ExchangedDraft[],
+  pen: Pen,
+  timeoutS: number,
+  desk: Pick<Desk, 'progress'>,
+): Promise<ReadonlySet<string>> {
+  const known = await knownUuids(connection)
+  const missing: ElectionDraft[] = []
+  for (const { election, exchanges } of all) {
+    const open = exchanges.filter(({ uuid }) => !known.has(uuid))
+    // Devices may have handed in credentials whose owners registrars know.
+    if (open.length > 0 && known.has(election.uuid))
+      throw new OfficeError(
+        'election-exists',
+        `there is already an election ${election.uuid} without these exchanges; draft this one with another name, or another "uuid"`,
+      )
+    for (const exchange of exchanges)
+      if (!open.includes(exchange)) await requireSame(connection, exchange, election, pen)
+    missing.push(...open)
+  }
+  const existing = all.reduce((sum, { exchanges }) => sum + exchanges.length, 0) - missing.length
+  const whose = all.length === 1 ? `election ${all[0]!.election.uuid}` : `${all.length} elections`
+  const others = existing === 0 ? '' : `; ${existing} ${existing === 1 ? 'is' : 'are'} there already`
+  desk.progress(`drafting ${count(missing.length, 'exchange')} for ${whose}${others}`)
+  await sendDrafts(connection, missing, pen, timeoutS)
+  return known
+}
+
+/** Fails if an election with the uuid of an exchange is not this exchange. */
+async function requireSame(
+  { client }: Connection,
+  exchange: ElectionDraft,
+  election: ElectionDraft,
+  { publicKey: administrator }: Pen,
+): Promise<void> {
+  const { record } = orFail(await client.election(exchange.uuid))
+  if (!equalBytes(record.administrator, administrator)) throw idTaken(record)
+  const { opensAt, closesAt } = record.draft
+  const fault =
+    exchangeFault(record, { ...record, draft: election, administrator }) ??
+    (anyQuestionsJson(record.draft.questions) === anyQuestionsJson(exchange.questions)
+      ? undefined
+      : 'it is for other voters') ??
+    (opensAt === exchange.opensAt && closesAt === exchange.closesAt ? undefined : 'it has other times')
+  if (fault === undefined) return
+  throw new OfficeError(
+    'election-exists',
+    `there is already an election ${exchange.uuid}, where an exchange for ${election.uuid} belongs, but ${fault}; draft the election with another "uuid"`,
+  )
+}

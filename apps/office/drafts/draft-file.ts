@@ -1,0 +1,139 @@
+/**
+ * The file of `psephos election draft FILE`: YAML or JSON that a person writes, with names instead of keys and with times as people type them. Every optional
+ * field has a default, and an error names each unknown field.
+ */
+import * as z from 'zod'
+import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { checkDraft, type ElectionDraft, type Genesis, type Party } from '../../../core/ledger/index.ts'
+import { readTime as readAnyTime } from '../reading/times.ts'
+import { partyCalled, readTrustees } from './draft-trustees.ts'
+import { readQuestions } from './questions.ts'
+import { certifiedDescription, TRANSLATIONS_FIELD } from './translations.ts'
+
+const SHORT_CARD = { name: z.string(), publicKey: z.string() }
+const TRUSTEES = z
+  .array(
+    z.union([z.string(), z.strictObject(SHORT_CARD), z.looseObject({ office: z.literal('validator') })], {
+      error:
+        'a trustee is a name that the network knows (psephos governance show), or a card {"name": "...", "publicKey": "..."}',
+    }),
+  )
+  .optional()
+
+const FILE = z.strictObject({
+  uuid: z.string().optional(),
+  name: z.string(),
+  description: z.string().default(''),
+  questions: z.array(z.unknown()),
+  opensAt: z.string(),
+  closesAt: z.string(),
+  timeZone: z.string().optional(),
+  registrars: z.array(z.string()).optional(),
+  registrarThreshold: z.int().optional(),
+  trustees: TRUSTEES,
+  trusteeThreshold: z.int().optional(),
+  mandatoryTrustees: TRUSTEES,
+  administrator: z.string().optional(),
+  credentialAuthority: z.string().optional(),
+  translations: TRANSLATIONS_FIELD,
+  exchange: z.undefined({ error: 'only `psephos election draft` drafts exchanges' }).optional(),
+})
+
+/** What is needed to read a draft file. */
+export interface DraftSurroundings {
+  readonly genesis: Genesis
+  /** Milliseconds since 1970. "+10m" counts from this time, and the opening must be later. */
+  readonly now: number
+  /** Makes a uuid for a draft that has none. */
+  readonly newUuid: () => string
+}
+
+/** Parses the JSON value of a draft file, and checks every limit of the ledger. */
+export function readDraft(
+  json: unknown,
+  { genesis, now, newUuid }: DraftSurroundings,
+): Result<ElectionDraft, Refusal<'draft-invalid'>> {
+  const parsed = FILE.safeParse(json)
+  if (!parsed.success) return refuse('draft-invalid', issueOf(parsed.error))
+  const file = parsed.data
+  const questions = readQuestions(file.questions)
+  if (!questions.ok) return questions
+  const description = certifiedDescription({ ...file, questions: questions.value }, file.translations)
+  if (!description.ok) return description
+  const registrars = keysOf('registrars', file.registrars, genesis.registrars)
+  if (!registrars.ok) return registrars
+  const trustees = readTrustees(file, genesis)
+  if (!trustees.ok) return trustees
+  const opensAt = readTime('opensAt', file.opensAt, now, file.timeZone)
+  if (!opensAt.ok) return opensAt
+  const closesAt = readTime('closesAt', file.closesAt, now, file.timeZone)
+  if (!closesAt.ok) return closesAt
+  if (opensAt.value <= now) return refuse('draft-invalid', 'opensAt is in the past; choose a later time')
+  if (closesAt.value <= opensAt.value) return refuse('draft-invalid', 'closesAt must be after opensAt')
+  const draft: ElectionDraft = {
+    uuid: file.uuid ?? newUuid(),
+    name: file.name,
+    description: description.value,
+    questions: questions.value,
+    ...(file.administrator === undefined ? {} : { administratorName: file.administrator }),
+    ...(file.credentialAuthority === undefined ? {} : { credentialAuthorityName: file.credentialAuthority }),
+    registrars: registrars.value,
+    registrarThreshold: file.registrarThreshold ?? Math.floor(registrars.value.length / 2) + 1,
+    ...trustees.value,
+    opensAt: opensAt.value,
+    closesAt: closesAt.value,
+  }
+  const checked = checkDraft(draft)
+  return checked.ok ? ok(draft) : refuse('draft-invalid', checked.error.detail)
+}
+
+/** Describes the first error with its place, and names unknown fields. */
+function issueOf(error: z.ZodError): string {
+  const issue = error.issues[0]
+  const place = issue?.path.join('.') ?? ''
+  if (issue?.code === 'unrecognized_keys') {
+    const unknown = `unknown field ${issue.keys.map((key) => `"${key}"`).join(', ')}`
+    return place === ''
+      ? `${unknown}; known are ${Object.keys(FILE.shape).join(', ')}`
+      : `"${place}": ${unknown}`
+  }
+  const message = issue?.message.replace(/^Invalid input: /, '') ?? 'malformed'
+  if (place === '') return `the draft: ${message}`
+  return /received (?:undefined|null)$/.test(message) ? `"${place}" is missing` : `"${place}": ${message}`
+}
+
+function keysOf(
+  field: string,
+  names: readonly string[] | undefined,
+  parties: readonly Party[],
+): Result<readonly Uint8Array[], Refusal<'draft-invalid'>> {
+  if (names === undefined) return ok(parties.map((party) => party.publicKey))
+  const keys: Uint8Array[] = []
+  for (const name of names) {
+    const party = partyCalled(name, parties)
+    if (party === undefined)
+      return refuse(
+        'draft-invalid',
+        `"${field}": the network has no "${name}"; it has ${parties.map((candidate) => candidate.name).join(', ')}`,
+      )
+    keys.push(party.publicKey)
+  }
+  return ok(keys)
+}
+
+/** Reads a time of the file; an error names the field. See `apps/office/reading/times.ts`. */
+export function readTime(
+  field: string,
+  text: string,
+  now: number,
+  timeZone?: string,
+): Result<number, Refusal<'draft-invalid'>> {
+  const time = readAnyTime(text, now, timeZone)
+  return time.ok ? time : refuse('draft-invalid', `"${field}": ${time.error.detail}`)
+}
+
+/** Returns the time zone that a file names. */
+export function timeZoneOf(json: unknown): string | undefined {
+  const named = z.looseObject({ timeZone: z.string() }).safeParse(json)
+  return named.success ? named.data.timeZone : undefined
+}

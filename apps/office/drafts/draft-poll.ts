@@ -1,0 +1,140 @@
+/** Drafts a poll over several electorates. Each of them can have exchanges of its own, all of which are held at the same times. */
+import { equalBytes, type Refusal, type Result } from '../../../core/base/index.ts'
+import type { ElectionDraft, IdentifiedPoll } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../error.ts'
+import type { Connection } from '../network.ts'
+import type { Pen } from '../offices.ts'
+import type { Desk } from '../prompter.ts'
+import { pollOf } from '../records/poll-text.ts'
+import { draftExchanges, type ExchangedDraft, planAll } from './draft-exchanged.ts'
+import { contentOf, exchangePreview, exchangeWarnings, sizesPreview } from './exchange-drafts.ts'
+import type { ExchangeFields } from './exchange-field.ts'
+import type { ExchangeSurroundings } from './exchange-plan.ts'
+import { identifiedDrafts, type PollDraft } from './poll-file.ts'
+import { idTaken, knownUuids, sendDrafts } from './send-drafts.ts'
+
+/** A poll before it is drafted. */
+export interface PlannedPoll extends IdentifiedPoll {
+  /** Names of the electorates, in the order of the drafts. */
+  readonly names: readonly string[]
+  /** The exchanges of each electorate; none if registrars can see who votes. */
+  readonly exchanged: readonly ExchangedDraft[]
+  readonly warnings: readonly string[]
+}
+
+/** A poll that is final. */
+export interface DraftedPoll {
+  readonly id: string
+  readonly electorates: readonly {
+    readonly name: string
+    readonly election: string
+    /** Its exchanges, in the order of their numbers. */
+    readonly exchanges?: readonly ElectionDraft[]
+  }[]
+}
+
+/** Computes the uuids of a poll, and plans its exchanges if its electorates have any. */
+export async function planPoll(
+  connection: Connection,
+  pen: Pen,
+  poll: PollDraft,
+  exchanges: readonly ExchangeFields[] | undefined,
+  surroundings: Omit<ExchangeSurroundings, 'drafted' | 'listed'>,
+  ofFile: <T>(result: Result<T, Refusal>) => T,
+): Promise<PlannedPoll> {
+  const origin = { networkId: connection.trust.networkId, administrator: pen.publicKey }
+  const identified = orFail(identifiedDrafts(poll, origin))
+  const names = poll.names.electorates
+  if (exchanges === undefined) return { ...identified, names, exchanged: [], warnings: [] }
+  const elections = identified.drafts.map((election, i) => ({ election, exchange: exchanges[i]! }))
+  const exchanged = await planAll(connection, pen, elections, surroundings, ofFile)
+  const warnings = byElectorate(names, exchanged, ({ plan }) => exchangeWarnings(plan))
+  return { ...identified, names, exchanged, warnings }
+}
+
+/** Says which electorates vote, and what happens before. */
+export function pollPreview({ names, exchanged }: PlannedPoll, timeZone: string): readonly string[] {
+  const [first] = exchanged
+  return [
+    `electorates  ${names.join(', ')}`,
+    ...(first === undefined ? [] : exchangePreview(first.plan, first.election, timeZone)),
+    ...byElectorate(names, exchanged, ({ plan }) => sizesPreview(plan)).map((line) => `   ${line}`),
+  ]
+}
+
+/** Lines about each electorate. Those that are the same for all stand there once, without a name. */
+function byElectorate(
+  names: readonly string[],
+  exchanged: readonly ExchangedDraft[],
+  linesOf: (one: ExchangedDraft) => readonly string[],
+): readonly string[] {
+  const all = exchanged.map((one) => linesOf(one).map((line) => line.trim()))
+  const common = (all[0] ?? []).filter((line) => all.every((lines) => lines.includes(line)))
+  return [
+    ...common,
+    ...all.flatMap((lines, i) =>
+      lines.filter((line) => !common.includes(line)).map((line) => `${names[i]}: ${line}`),
+    ),
+  ]
+}
+
+/**
+ * Drafts all electorates that do not exist yet, after their exchanges. Their uuids are derived from the content of the file. After an interruption, the same command
+ * drafts only those that are missing. This needs absolute times in the file, because "+10m" would be another time, and so another poll.
+ */
+export async function draftPoll(
+  connection: Connection,
+  { id, drafts, exchanged }: PlannedPoll,
+  pen: Pen,
+  timeoutS: number,
+  desk: Pick<Desk, 'progress'>,
+): Promise<DraftedPoll> {
+  const known =
+    exchanged.length === 0
+      ? await knownUuids(connection)
+      : await draftExchanges(connection, exchanged, pen, timeoutS, desk)
+  for (const draft of drafts) if (known.has(draft.uuid)) await requireSame(connection, draft, pen)
+  if (known.has(id)) await requireOwnId(connection, id, pen)
+  const missing = drafts.filter(({ uuid }) => !known.has(uuid))
+  desk.progress(`drafting ${missing.length} elections of poll ${id}`)
+  await sendDrafts(connection, missing, pen, timeoutS)
+  await requireOwnId(connection, id, pen)
+  const { electorates } = orFail(await connection.client.poll(id))
+  if (electorates.length !== drafts.length)
+    throw new OfficeError(
+      'refused',
+      `poll ${id} has only ${electorates.length} of ${drafts.length} electorates`,
+    )
+  return {
+    id,
+    electorates: electorates.map(({ name, read }) => {
+      const election = read.record.draft.uuid
+      const exchanges = exchanged.find((one) => one.election.uuid === election)?.exchanges
+      return { name, election, ...(exchanges && { exchanges }) }
+    }),
+  }
+}
+
+/** Fails if an election had the poll's id first, and so keeps it. */
+async function requireOwnId({ client }: Connection, id: string, pen: Pen): Promise<void> {
+  const election = await client.election(id)
+  if (!election.ok || (await pollOf(client, id)) !== undefined) return
+  const { record } = election.value
+  if (!equalBytes(record.administrator, pen.publicKey)) throw idTaken(record)
+  throw new OfficeError(
+    'election-exists',
+    `your election "${record.draft.name}" has the id of this poll; give the poll another name or other times`,
+  )
+}
+
+/** Fails if an existing electorate is not this one. A poll's id does not cover its parties or its description. */
+async function requireSame({ client }: Connection, draft: ElectionDraft, pen: Pen): Promise<void> {
+  const { record } = orFail(await client.election(draft.uuid))
+  if (!equalBytes(record.administrator, pen.publicKey)) throw idTaken(record)
+  if (contentOf(record.draft) === contentOf(draft)) return
+  throw new OfficeError(
+    'election-exists',
+    `you have already drafted "${draft.name}" with other registrars, trustees or texts, and a draft cannot ` +
+      'be changed; give the poll another name or other times',
+  )
+}

@@ -1,0 +1,126 @@
+/**
+ * The trustees of a draft file. Trustees of the network are given by name, others by their card: `{"name", "publicKey"}` as `psephos
+ * trustee init` prints it, or the signed card of `psephos init`. If the file has no `trustees`, the default is all trustees of the network
+ * that are not mandatory. A trustee in both lists is an error.
+ */
+
+import { quorum } from '../../../consensus/index.ts'
+import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../../core/base/index.ts'
+import { isStrictPublicKey, PUBLIC_KEY_BYTES } from '../../../core/crypto/index.ts'
+import type { ElectionDraft, Genesis, Party } from '../../../core/ledger/index.ts'
+import { type TrusteeCard, trusteeOf } from '../../../node/home/card.ts'
+
+/** A trustee in a file: the name of one of the network's, or the card of another. The signature of a signed card is not verified yet. */
+export type TrusteeItem = string | TrusteeCard | { readonly office: 'validator' }
+
+/** The fields of a draft file that name trustees. */
+export interface TrusteeFields {
+  readonly trustees?: readonly TrusteeItem[] | undefined
+  readonly trusteeThreshold?: number | undefined
+  readonly mandatoryTrustees?: readonly TrusteeItem[] | undefined
+}
+
+type DraftTrustees = Pick<ElectionDraft, 'mandatoryTrustees' | 'trustees' | 'trusteeThreshold'>
+type DraftRefusal = Refusal<'draft-invalid'>
+
+/** Reads the trustees of a file and fills in defaults. `checkDraft` checks the limits. */
+export function readTrustees(file: TrusteeFields, genesis: Genesis): Result<DraftTrustees, DraftRefusal> {
+  const mandatory = partiesOf('mandatoryTrustees', file.mandatoryTrustees ?? [], genesis)
+  if (!mandatory.ok) return mandatory
+  const others = othersOf(file, mandatory.value, genesis)
+  if (!others.ok) return others
+  const [mandatoryTrustees, trustees] = [mandatory.value, others.value]
+  const twice = repeated([...mandatoryTrustees, ...trustees])
+  if (twice !== undefined)
+    return refuse('draft-invalid', `"trustees": ${twice}; do not list mandatory trustees again`)
+  if (mandatoryTrustees.length + trustees.length === 0)
+    return refuse(
+      'draft-invalid',
+      `"trustees": nobody would hold the key; name at least one trustee${genesis.trustees.length === 0 ? ', since the network has none' : ''}`,
+    )
+  const preset = trustees.length === 0 ? 0 : quorum(trustees.length)
+  const trusteeThreshold = file.trusteeThreshold ?? preset
+  if (trustees.length === 0 && trusteeThreshold !== 0)
+    return refuse(
+      'draft-invalid',
+      `"trusteeThreshold" is ${trusteeThreshold}, but all trustees are mandatory; leave it out, or also name other trustees in "trustees"`,
+    )
+  if (trustees.length > 0 && (trusteeThreshold < 1 || trusteeThreshold > trustees.length))
+    return refuse(
+      'draft-invalid',
+      `"trusteeThreshold" is ${trusteeThreshold}; it must be a whole number from 1 to ${trustees.length}, and says how many of the ${trustees.length} trustees decrypt together`,
+    )
+  return ok({ mandatoryTrustees, trustees, trusteeThreshold })
+}
+
+function othersOf(
+  { trustees }: TrusteeFields,
+  mandatory: readonly Party[],
+  genesis: Genesis,
+): Result<readonly Party[], DraftRefusal> {
+  if (trustees !== undefined) return partiesOf('trustees', trustees, genesis)
+  const taken = new Set(mandatory.map(({ publicKey }) => toHex(publicKey)))
+  return ok(genesis.trustees.filter(({ publicKey }) => !taken.has(toHex(publicKey))))
+}
+
+function partiesOf(
+  field: string,
+  items: readonly TrusteeItem[],
+  genesis: Genesis,
+): Result<readonly Party[], DraftRefusal> {
+  const parties: Party[] = []
+  for (const item of items) {
+    const party = typeof item === 'string' ? namedParty(field, item, genesis) : cardParty(field, item)
+    if (!party.ok) return party
+    parties.push(party.value)
+  }
+  const twice = repeated(parties)
+  return twice === undefined ? ok(parties) : refuse('draft-invalid', `"${field}": ${twice}`)
+}
+
+/** Finds a party by its key or its name. The key comes first, because a name can look like another's key. */
+export function partyCalled(text: string, parties: readonly Party[]): Party | undefined {
+  return parties.find((one) => toHex(one.publicKey) === text) ?? parties.find((one) => one.name === text)
+}
+
+function namedParty(field: string, name: string, { trustees }: Genesis): Result<Party, DraftRefusal> {
+  const party = partyCalled(name, trustees)
+  if (party !== undefined) return ok(party)
+  const known = trustees.length === 0 ? 'none' : trustees.map((one) => one.name).join(', ')
+  return refuse(
+    'draft-invalid',
+    `"${field}": the network has no trustee "${name}"; it has ${known}; name a trustee from outside the network by its card, {"name": "...", "publicKey": "..."}`,
+  )
+}
+
+function cardParty(field: string, item: Exclude<TrusteeItem, string>): Result<Party, DraftRefusal> {
+  const card = 'office' in item ? trusteeOf(item) : item
+  if (card === undefined)
+    return refuse(
+      'draft-invalid',
+      `"${field}": a card was changed after its institution signed it; copy card.json again`,
+    )
+  const { name, publicKey } = card
+  const key = fromHex(publicKey.toLowerCase(), PUBLIC_KEY_BYTES)
+  // Half of all mistyped keys are invalid, so this check finds them now. Otherwise the trustee would be missing in the key ceremony.
+  return key !== undefined && isStrictPublicKey(key)
+    ? ok({ name, publicKey: key })
+    : refuse(
+        'draft-invalid',
+        `"${field}": the publicKey of "${name}" is not an Ed25519 key of 64 hexadecimal digits; compare it with the trustee's card`,
+      )
+}
+
+/** Says which name or key appears twice. */
+function repeated(parties: readonly Party[]): string | undefined {
+  const names = new Set<string>()
+  const keys = new Map<string, string>()
+  for (const { name, publicKey } of parties) {
+    if (names.has(name)) return `"${name}" is named twice`
+    const twin = keys.get(toHex(publicKey))
+    if (twin !== undefined) return `"${twin}" and "${name}" have the same key`
+    names.add(name)
+    keys.set(toHex(publicKey), name)
+  }
+  return undefined
+}

@@ -1,0 +1,145 @@
+/** Drafts an election with its exchanges, or a poll over several electorates, from a file that an administrator wrote. */
+
+import { type Custody, custodyOf } from '../../../client/index.ts'
+import { createUuid } from '../../../core/election/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { OfficeError, ofFile, orFail, usageError } from '../error.ts'
+import { readBytesAs } from '../files.ts'
+import { DRAFT_BYTES_MAX } from '../limits.ts'
+import { machineTimeZone } from '../local-time.ts'
+import type { Connection } from '../network.ts'
+import { type OfficeOptions, withOffice } from '../offices.ts'
+import type { Desk } from '../prompter.ts'
+import { readStructured } from '../reading/structured.ts'
+import { custodyText } from '../records/custody.ts'
+import { risksText, versionIn } from '../risks.ts'
+import { oneLine } from '../text.ts'
+import { warnOfWeights } from '../voters/roll.ts'
+import type { VoterOptions } from '../voters/voter-list.ts'
+import { votersIn } from '../voters/voters-in.ts'
+import type { WeightReport } from '../voters/weight-report.ts'
+import { draftExchanged, planExchanged } from './draft-exchanged.ts'
+import { readDraft, timeZoneOf } from './draft-file.ts'
+import { type DraftedPoll, draftPoll, planPoll, pollPreview } from './draft-poll.ts'
+import { exchangePreview, exchangeWarnings, sizesPreview } from './exchange-drafts.ts'
+import { withoutExchange } from './exchange-field.ts'
+import { isPollFile, readPollDraft } from './poll-file.ts'
+import { draftPreview } from './preview.ts'
+import { sendDrafts } from './send-drafts.ts'
+import { saveTranslations } from './translations.ts'
+
+export interface DraftOptions extends OfficeOptions, VoterOptions {
+  /** The list of voters, whose weights are checked while they can still be changed. */
+  readonly voters?: string
+  /** Whether to show the draft only. */
+  readonly dryRun?: boolean
+}
+
+/** A draft that is final. */
+export interface Drafted {
+  /** The first draft of a poll: its questions and times are those of all. */
+  readonly draft: ElectionDraft
+  readonly weights?: WeightReport
+  /** The height at which an election was final. */
+  readonly height?: number
+  /** The exchanges of an election, in the order of their numbers. */
+  readonly exchanges?: readonly ElectionDraft[]
+  readonly poll?: DraftedPoll
+}
+
+/** Stands for the uuid of a draft that names none and has exchanges, until its contents are known. */
+const UNNAMED = '11111111111111'
+
+/** Reads the file, shows it in words, signs its drafts, and waits until all are final. Returns undefined after a dry run. */
+export async function draftFromFile(
+  file: string,
+  options: DraftOptions,
+  desk: Desk,
+): Promise<Drafted | undefined> {
+  const json = await readBytesAs(file, DRAFT_BYTES_MAX, readStructured)
+  const { draft: content, exchange, ofElectorates } = ofFile(file, withoutExchange(json))
+  const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, desk)
+  const weights = list && { weights: warnOfWeights(list.voters, desk) }
+  const timeZone = timeZoneOf(json) ?? machineTimeZone()
+  const isWanted = async (
+    custody: (draft: ElectionDraft) => Custody,
+    drafts: readonly ElectionDraft[],
+    more: readonly string[] = [],
+  ): Promise<boolean> => {
+    const lines = [...draftPreview(drafts[0]!, timeZone), ...more, ...custodyPreview(drafts, custody)]
+    if (options.dryRun === true) {
+      for (const line of lines) desk.progress(line)
+      return false
+    }
+    if (await desk.confirms([...lines, '', 'A draft cannot be changed afterwards.'])) return true
+    throw new OfficeError('not-confirmed', `nothing was drafted; correct ${file}, then repeat the command`)
+  }
+  const keepTranslations = async (): Promise<void> => {
+    const path = await saveTranslations(json, options.home ?? '.')
+    if (path !== undefined)
+      desk.progress(
+        `translations: ${path}. Copy this file to translations/ in the home of each node that serves pages, and beside pages on other servers`,
+      )
+  }
+  return withOffice('administrator', options, desk, async (connection, administrator, offices) => {
+    const genesis = offices.next
+    const custody = (draft: ElectionDraft): Custody =>
+      custodyOf({ record: { draft, administrator: administrator.publicKey } }, offices)
+    await warnOfRisks(connection, desk)
+    const newUuid = (): string => (exchange === undefined ? createUuid(systemRandom) : UNNAMED)
+    const surroundings = { genesis, now: Date.now(), newUuid }
+    const { parameters } = genesis
+    const around = { now: surroundings.now, timeZone: timeZoneOf(json), parameters }
+    if (isPollFile(content)) {
+      if (exchange !== undefined && list !== undefined)
+        throw usageError(
+          '--voters: each electorate has a list of its own, so the exchanges cannot follow from one list; say in the draft how many voters each electorate has, such as { name: Athens, exchange: { voters: 240 } }',
+        )
+      const poll = ofFile(file, readPollDraft(content, surroundings))
+      const planned = await planPoll(connection, administrator, poll, ofElectorates, around, (read) =>
+        ofFile(file, read),
+      )
+      for (const warning of planned.warnings) desk.warn(warning)
+      if (!(await isWanted(custody, planned.drafts, pollPreview(planned, timeZone)))) return undefined
+      const drafted = await draftPoll(connection, planned, administrator, options.timeout, desk)
+      await keepTranslations()
+      return { draft: planned.drafts[0]!, poll: drafted, ...weights }
+    }
+    const draft = ofFile(file, readDraft(content, surroundings))
+    if (exchange !== undefined) {
+      const listed = list?.voters.map(({ weight }) => weight)
+      const written = { draft, isNamed: draft.uuid !== UNNAMED, exchange }
+      const all = await planExchanged(connection, administrator, written, { ...around, listed }, (read) =>
+        ofFile(file, read),
+      )
+      const { election, plan, exchanges } = all
+      for (const warning of exchangeWarnings(plan)) desk.warn(warning)
+      const preview = [...exchangePreview(plan, election, timeZone), ...sizesPreview(plan)]
+      if (!(await isWanted(custody, [election], preview))) return undefined
+      const height = await draftExchanged(connection, all, administrator, options.timeout, desk)
+      await keepTranslations()
+      return { draft: election, height, exchanges, ...weights }
+    }
+    if (!(await isWanted(custody, [draft]))) return undefined
+    desk.progress(`drafting election ${draft.uuid}`)
+    const [final] = await sendDrafts(connection, [draft], administrator, options.timeout)
+    await keepTranslations()
+    return { draft, height: final!.height, ...weights }
+  })
+}
+
+/** Says who can decrypt. Names the electorates of a poll if that differs between them. */
+function custodyPreview(
+  drafts: readonly ElectionDraft[],
+  custody: (draft: ElectionDraft) => Custody,
+): readonly string[] {
+  const texts = drafts.map((draft) => custodyText(custody(draft)))
+  if (new Set(texts.map((lines) => lines.join('\n'))).size === 1) return ['', ...texts[0]!]
+  return drafts.flatMap(({ name }, i) => ['', `${oneLine(name)}:`, ...texts[i]!])
+}
+
+async function warnOfRisks({ client }: Connection, desk: Desk): Promise<void> {
+  const risks = risksText(versionIn(orFail(await client.governance())))
+  if (risks !== undefined) desk.warn(risks)
+}

@@ -1,0 +1,154 @@
+/** The drafts of an election's exchanges, and what an administrator has to know of them before they are fixed. */
+import { bigEndian, toHex } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { type Exchange, exchangeQuestion, exchangeUuid } from '../../../core/election/any/index.ts'
+import { anyQuestionsJson, base58Digits } from '../../../core/election/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { EXCHANGE_VOTERS_MIN } from '../limits.ts'
+import { localTimeText } from '../local-time.ts'
+import { count } from '../text.ts'
+import type { ExchangeFields } from './exchange-field.ts'
+import type { ExchangePlan, ExchangeSize } from './exchange-plan.ts'
+import { durationText } from './preview.ts'
+
+/** Characters of an election's name in that of its exchange, so that both fit the ledger's limit. */
+const NAME_CHARACTERS_MAX = 200
+/** Characters of a uuid, as Belenios has them. */
+const UUID_LENGTH = 14
+
+/**
+ * The uuid of an election with exchanges whose draft names none. It follows from the contents of the file, so that the same command, repeated after an
+ * interruption, drafts the same exchanges. This needs absolute times in the file.
+ */
+export function uuidOfContents(
+  draft: ElectionDraft,
+  exchange: ExchangeFields,
+  { networkId, administrator }: { readonly networkId: Uint8Array; readonly administrator: Uint8Array },
+): string {
+  const origin = [toHex(networkId), toHex(administrator)]
+  const text = [...origin, JSON.stringify(exchange), contentOf({ ...draft, uuid: '' })].join('|')
+  return base58Digits(bigEndian(sha256(`psephos/exchanged/1|${text}`)), UUID_LENGTH)
+}
+
+/** Everything in a draft as text, to compare it with another one. */
+export function contentOf({ questions, ...draft }: ElectionDraft): string {
+  const isBytes = (value: unknown): value is Uint8Array => value instanceof Uint8Array
+  const fields = Object.entries(draft).sort(([a], [b]) => (a < b ? -1 : 1))
+  return `${JSON.stringify(fields, (_, value: unknown) => (isBytes(value) ? toHex(value) : value))}${anyQuestionsJson(questions)}`
+}
+
+/** The drafts of all exchanges, in the order of their numbers: first those that are held in any case, then those in reserve. */
+export function exchangeDrafts(
+  election: ElectionDraft,
+  { sizes, first, reserve }: ExchangePlan,
+): readonly ElectionDraft[] {
+  const rounds = [{ ...first, isReserve: false }, ...(reserve ? [{ ...reserve, isReserve: true }] : [])]
+  const all = rounds.flatMap((round) =>
+    sizes.flatMap(({ weight, groups }) =>
+      Array.from({ length: groups }, (_, group) => ({ ...round, weight, group, groups })),
+    ),
+  )
+  return all.map(({ opensAt, closesAt, ...facts }, number) => {
+    const exchange: Exchange = { ...facts, election: election.uuid }
+    return {
+      ...election,
+      uuid: exchangeUuid(election.uuid, number),
+      name: exchangeName(election.name, exchange, sizes.length > 1),
+      description: `Makes the roll of election ${election.uuid}. Nobody votes here.`,
+      questions: [exchangeQuestion(exchange)],
+      opensAt,
+      closesAt,
+    }
+  })
+}
+
+/** An exchange is called after its election, and after what tells it from the other exchanges. */
+function exchangeName(
+  election: string,
+  { weight, group, groups, isReserve }: Exchange,
+  isWeighted: boolean,
+): string {
+  const characters = [...election]
+  const isLong = characters.length > NAME_CHARACTERS_MAX
+  const name = isLong ? `${characters.slice(0, NAME_CHARACTERS_MAX).join('')}…` : election
+  const parts = [
+    'exchange of credentials',
+    ...(isWeighted ? [`weight ${weight}`] : []),
+    ...(groups > 1 ? [`group ${group + 1} of ${groups}`] : []),
+    ...(isReserve ? ['in reserve'] : []),
+  ]
+  return `${name} (${parts.join(', ')})`
+}
+
+/** Says in the order of time what happens before the election opens. */
+export function exchangePreview(
+  { first, reserve }: ExchangePlan,
+  { opensAt }: ElectionDraft,
+  timeZone: string,
+): readonly string[] {
+  const at = (ms: number): string => localTimeText(ms, timeZone)
+  const span = (times: typeof first): string => durationText(times.closesAt - times.opensAt)
+  return [
+    '',
+    'Voters exchange their tickets for credentials before the election, ' +
+      'so registrars learn who votes only if the trustees help them:',
+    `   until ${at(first.opensAt)}`,
+    '      voters log in; then registrars publish and sign the roll of each exchange',
+    `   ${at(first.opensAt)}, ${span(first)} long`,
+    '      the exchange; then the trustees shuffle the credentials and decrypt them',
+    ...(reserve
+      ? [
+          `   ${at(reserve.opensAt)}, ${span(reserve)} long`,
+          '      the same in reserve, in case that the first exchange is abandoned',
+        ]
+      : []),
+    `   until ${at(opensAt)}`,
+    '      registrars publish and sign the roll of the election, and voters see whether they are on it',
+  ]
+}
+
+/** Says among how many others each voter hides. */
+export function sizesPreview({ sizes }: Pick<ExchangePlan, 'sizes'>): readonly string[] {
+  return sizes.map((size) => `   ${sizeText(size, sizes.length > 1)}`)
+}
+
+function sizeText({ weight, voters, groups }: ExchangeSize, isWeighted: boolean): string {
+  const who = `${voters === undefined ? 'all voters' : count(voters, 'voter')}${isWeighted ? ` of weight ${weight}` : ''}`
+  return `${who}: ${groups === 1 ? 'shuffled together' : `shuffled in ${groups} groups`}`
+}
+
+/** What can go wrong with a plan that the ledger accepts. */
+export function exchangeWarnings(plan: ExchangePlan): readonly string[] {
+  const { sizes, safeOpensAt, safeExchangeAt, signingMs } = plan
+  const few = sizes.filter(({ voters }) => voters !== undefined && voters < EXCHANGE_VOTERS_MIN)
+  return [
+    ...few.map(({ weight, voters = 0 }) =>
+      sizes.length === 1
+        ? `only ${count(voters, 'voter')}: others can guess who of them voted, exchange or not`
+        : `only ${count(voters, 'voter')} ${voters === 1 ? 'has' : 'have'} weight ${weight}: ${voters === 1 ? 'everybody sees whether this voter votes' : 'each of them hides among so few only'}. Rounded weights make larger groups`,
+    ),
+    ...(sizes.some(({ voters }) => voters === undefined)
+      ? [
+          'the draft does not say how many voters there are, so all of one weight are shuffled together; this works for up to 16,384 of them. Say how many with "exchange": {"voters": 240}',
+        ]
+      : []),
+    ...(safeOpensAt === undefined ? [] : [tightText(safeOpensAt, safeExchangeAt)]),
+    ...(signingMs !== undefined
+      ? [
+          'if a trustee is slow, registrars have ' +
+            (signingMs < 60_000 ? 'no time' : `only ${durationText(signingMs)}`) +
+            ' to publish and sign the roll before the election opens',
+        ]
+      : []),
+  ]
+}
+
+function tightText(safeOpensAt: number, safeExchangeAt: number | undefined): string {
+  const iso = (time: number): string => new Date(time).toISOString().replace('.000', '')
+  const exchange = safeExchangeAt === undefined ? '' : `the exchange's opensAt to ${iso(safeExchangeAt)} and `
+  return (
+    'a trustee that misses its turn to make the key or to shuffle can stop this election, ' +
+    'because the roll could come too late. ' +
+    `To leave time for that, set ${exchange}the election's opensAt to ${iso(safeOpensAt)}`
+  )
+}

@@ -1,0 +1,91 @@
+/**
+ * The field `exchange` of a draft file: whether voters exchange their tickets for credentials before the election, so that nobody learns who voted. In a poll, each
+ * electorate has exchanges of its own, and can say how many voters it has.
+ */
+import * as z from 'zod'
+import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
+
+const VOTERS = z.int().min(1).max(MAX_VOTERS)
+const TIMES = z.strictObject({ opensAt: z.string().optional(), closesAt: z.string().optional() })
+const WEIGHT = z.int().min(1).max(Number(MAX_TOTAL_WEIGHT))
+const SIZES = z.strictObject({
+  voters: VOTERS.optional(),
+  weights: z.union([z.array(WEIGHT).min(1), z.record(z.string().regex(/^\d+$/), VOTERS)]).optional(),
+})
+const FIELD = z.union([
+  z.boolean(),
+  z.strictObject({ ...TIMES.shape, ...SIZES.shape, reserve: z.union([z.boolean(), TIMES]).optional() }),
+])
+
+/** Times as people write them. */
+export interface WrittenTimes {
+  readonly opensAt?: string | undefined
+  readonly closesAt?: string | undefined
+}
+
+/** How many voters there are. */
+interface Sizes {
+  /** The number of voters, if all have the same weight. */
+  readonly voters?: number | undefined
+  /** The weights, also with the number of voters of each. */
+  readonly weights?: readonly number[] | Readonly<Record<string, number>> | undefined
+}
+
+/** What a draft file says about its exchanges, once its form is checked. */
+export interface ExchangeFields extends WrittenTimes, Sizes {
+  readonly reserve?: boolean | WrittenTimes | undefined
+}
+
+/** A draft file without what it says about exchanges. */
+export interface DividedFile {
+  readonly draft: unknown
+  /** Undefined if there are no exchanges. */
+  readonly exchange?: ExchangeFields
+  /** The same for each electorate of a poll, in the order of the file. */
+  readonly ofElectorates?: readonly ExchangeFields[]
+}
+
+type FieldRefusal = Refusal<'draft-invalid'>
+
+/** Takes the field out of the value of a draft file, and out of its electorates. */
+export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal> {
+  if (typeof json !== 'object' || json === null || !('exchange' in json)) return ok({ draft: json })
+  const { exchange: written, ...draft } = json
+  const read = FIELD.safeParse(written)
+  if (!read.success)
+    return refuse(
+      'draft-invalid',
+      '"exchange" is true, or has any of opensAt, closesAt, voters (their number), weights (such as {1: 240, 5: 30}: the weight, and how many have it) and reserve (false, or its opensAt and closesAt)',
+    )
+  if (read.data === false) return ok({ draft })
+  const exchange = read.data === true ? {} : read.data
+  if (!('electorates' in draft) || !Array.isArray(draft.electorates)) return ok({ draft, exchange })
+  const electorates: unknown[] = []
+  const ofElectorates: ExchangeFields[] = []
+  for (const one of draft.electorates as readonly unknown[]) {
+    const divided = ofElectorate(one, exchange)
+    if (!divided.ok) return divided
+    electorates.push(divided.value.draft)
+    ofElectorates.push(divided.value.exchange)
+  }
+  return ok({ draft: { ...draft, electorates }, exchange, ofElectorates })
+}
+
+/** Takes the sizes out of an electorate. They replace those of the poll, and the times are the same for all. */
+function ofElectorate(
+  electorate: unknown,
+  { voters, weights, ...times }: ExchangeFields,
+): Result<Required<Pick<DividedFile, 'draft' | 'exchange'>>, FieldRefusal> {
+  const common = { ...times, voters, weights }
+  if (typeof electorate !== 'object' || electorate === null || !('exchange' in electorate))
+    return ok({ draft: electorate, exchange: common })
+  const { exchange, ...draft } = electorate
+  const sizes = SIZES.safeParse(exchange)
+  return sizes.success
+    ? ok({ draft, exchange: { ...times, ...sizes.data } })
+    : refuse(
+        'draft-invalid',
+        `"exchange" of electorate ${JSON.stringify('name' in draft ? draft.name : '')} has voters (their number) or weights (such as {1: 240, 5: 30}); times and reserve are the same for all electorates`,
+      )
+}

@@ -1,0 +1,347 @@
+/**
+ * Plans the exchanges of an election out of what its draft file says (`exchange-field.ts`): one for each weight and group of voters, and the same again in reserve. See
+ * `core/election/any/exchange.ts`.
+ */
+
+import { EXCHANGES_MAX } from '../../../client/index.ts'
+import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { MAX_EXCHANGE_GROUPS } from '../../../core/election/any/index.ts'
+import { MAX_TICKETS } from '../../../core/election/index.ts'
+import {
+  type ElectionDraft,
+  leastStepMs,
+  MAX_TOTAL_WEIGHT,
+  mixingTurnMs,
+  type Parameters,
+  reserveFault,
+} from '../../../core/ledger/index.ts'
+import { EXCHANGE_SIGNING_MS, EXCHANGE_VOTERS_MAX, HAND_SIGNING_MS } from '../limits.ts'
+import { readTime } from './draft-file.ts'
+import type { ExchangeFields, WrittenTimes } from './exchange-field.ts'
+
+/** When exchanges take ballots. Milliseconds since 1970. */
+export interface ExchangeTimes {
+  readonly opensAt: number
+  readonly closesAt: number
+}
+
+/** The voters of one weight, who are mixed with each other only. */
+export interface ExchangeSize {
+  readonly weight: bigint
+  /** Undefined if the file does not say how many they are. */
+  readonly voters?: number
+  readonly groups: number
+}
+
+export interface ExchangePlan {
+  readonly sizes: readonly ExchangeSize[]
+  readonly first: ExchangeTimes
+  readonly reserve?: ExchangeTimes
+  /** Present if silent trustees could keep the election from opening: an opening that leaves time for them. */
+  readonly safeOpensAt?: number
+  /** Present if the file opens the exchange too soon for a second key ceremony: a time that would do. */
+  readonly safeExchangeAt?: number
+  /** Present if slow trustees can leave registrars too little time to sign by hand: the time that is left. */
+  readonly signingMs?: number
+}
+
+/** An election, and what its file says about its exchanges. */
+export interface ElectionWithExchange {
+  readonly election: ElectionDraft
+  readonly exchange: ExchangeFields
+}
+
+type PlanRefusal = Refusal<'draft-invalid'>
+
+/** What is needed to plan exchanges. */
+export interface ExchangeSurroundings {
+  readonly now: number
+  readonly timeZone?: string | undefined
+  readonly parameters: Parameters
+  /** The weights of all voters, if there is a list. */
+  readonly listed?: readonly bigint[] | undefined
+  /** The times of an exchange that an interrupted command has drafted. */
+  readonly drafted?: ExchangeTimes | undefined
+  /** The same for an exchange in reserve. */
+  readonly draftedReserve?: ExchangeTimes | undefined
+}
+
+/**
+ * Plans the exchanges of an election. Refuses times that leave no room for the shuffles, or for registrars to
+ * sign the election's roll. Default times also leave room for missed turns, unless the election opens too soon.
+ */
+export function planExchange(
+  exchange: ExchangeFields,
+  election: ElectionDraft,
+  surroundings: ExchangeSurroundings,
+): Result<ExchangePlan, PlanRefusal> {
+  const plans = planExchanges([{ election, exchange }], surroundings)
+  return plans.ok ? ok(plans.value[0]!) : plans
+}
+
+/** Plans the exchanges of elections with the same times. Their exchanges get the same times, too. */
+export function planExchanges(
+  elections: readonly ElectionWithExchange[],
+  surroundings: ExchangeSurroundings,
+): Result<readonly ExchangePlan[], PlanRefusal> {
+  const sized: (readonly ExchangeSize[])[] = []
+  let safeMs = 0
+  for (const { election, exchange } of elections) {
+    const sizes = checkedSizes(exchange, surroundings.listed)
+    if (!sizes.ok) return sizes
+    sized.push(sizes.value)
+    safeMs = Math.max(safeMs, safeRoomMs(election, sizes.value, surroundings.parameters))
+  }
+  const plans: ExchangePlan[] = []
+  for (const [i, one] of elections.entries()) {
+    const plan = planTimes(one, sized[i]!, safeMs, surroundings)
+    if (!plan.ok) return plan
+    const timed = withSigningTime(plan.value, one.election, safeMs, surroundings.parameters)
+    plans.push(withSafeOpening(timed, one, safeMs, surroundings))
+  }
+  return ok(plans)
+}
+
+function checkedSizes(
+  fields: ExchangeFields,
+  listed: readonly bigint[] | undefined,
+): Result<readonly ExchangeSize[], PlanRefusal> {
+  const sizes = sizesOf(fields, listed)
+  if (!sizes.ok) return sizes
+  const rounds = roundsOf(fields)
+  const weightsMax = MAX_TICKETS / rounds
+  if (sizes.value.length > weightsMax)
+    return refuse(
+      'draft-invalid',
+      `"exchange": ${sizes.value.length} different weights, at most ${weightsMax}, because each needs an exchange of its own; round the weights, or leave out the exchange`,
+    )
+  const exchanges = rounds * sizes.value.reduce((sum, { groups }) => sum + groups, 0)
+  if (exchanges > EXCHANGES_MAX || sizes.value.some(({ groups }) => groups > MAX_EXCHANGE_GROUPS))
+    return refuse(
+      'draft-invalid',
+      `"exchange": so many voters need ${exchanges} exchanges, at most ${EXCHANGES_MAX}; say reserve: false, or leave out the exchange`,
+    )
+  return sizes
+}
+
+function roundsOf({ reserve }: ExchangeFields): number {
+  return reserve === false ? 1 : 2
+}
+
+function planTimes(
+  { election, exchange }: ElectionWithExchange,
+  sizes: readonly ExchangeSize[],
+  safeMs: number,
+  surroundings: ExchangeSurroundings,
+): Result<ExchangePlan, PlanRefusal> {
+  const { drafted, draftedReserve, parameters } = surroundings
+  const { reserve: wanted = true } = exchange
+  const closesBy = election.opensAt - safeMs
+  const preset = defaultFirst(exchange, election, closesBy, surroundings)
+  const first = drafted === undefined ? timesOf('exchange', exchange, preset, surroundings) : ok(drafted)
+  if (!first.ok) return first
+  const room = roomFault('the exchange', first.value, election, sizes, parameters)
+  if (room !== undefined) return refuse('draft-invalid', room)
+  if (wanted === false) return ok({ sizes, first: first.value })
+  const second = defaultReserve(first.value, election, closesBy)
+  const written = wanted === true ? {} : wanted
+  const reserve = draftedReserve
+    ? ok(draftedReserve)
+    : timesOf('exchange.reserve', written, second, surroundings)
+  if (!reserve.ok) return reserve
+  const fault =
+    reserveFault(reserve.value, first.value) ??
+    roomFault('the exchange in reserve', reserve.value, election, sizes, parameters)
+  return fault === undefined
+    ? ok({ sizes, first: first.value, reserve: reserve.value })
+    : refuse('draft-invalid', `"exchange": ${fault}; choose other times, or say reserve: false`)
+}
+
+/** Time units of a schedule, so that the times are those that people choose. */
+const UNITS_S: readonly number[] = [
+  86_400, 43_200, 21_600, 10_800, 3600, 1800, 900, 600, 300, 120, 60, 30, 10,
+]
+const MINUTE_MS = 60_000
+/**
+ * The time for two key ceremonies, in minimum lengths of a step. A late trustee can take a third of the time
+ * left in each of four steps, and the second ceremony needs four more: 4 / (2/3)^4, rounded up.
+ */
+const TWO_CEREMONIES_STEPS = 21
+
+/**
+ * Opens three units before the election: three days, or less if the election opens soon. Opens earlier if
+ * the last exchange can then close by `closesBy`, voters keep a quarter of the time to log in, and trustees
+ * keep the time for a second key ceremony.
+ */
+function defaultFirst(
+  fields: ExchangeFields,
+  election: ElectionDraft,
+  closesBy: number,
+  { now, parameters }: ExchangeSurroundings,
+): ExchangeTimes {
+  const { opensAt } = election
+  const unit = 1000 * (UNITS_S.find((seconds) => 6000 * seconds <= opensAt - now) ?? UNITS_S.at(-1)!)
+  const length = Math.min(3_600_000, unit / 2)
+  const usual = opensAt - 3 * unit
+  const latest = closesBy - roundsOf(fields) * length
+  const earliest = now + Math.max((opensAt - now) / 4, ceremoniesMs(election, parameters))
+  const canMove = fields.closesAt === undefined && latest >= earliest
+  const opens = canMove ? Math.min(usual, latest) : usual
+  return { opensAt: opens, closesAt: opens + length }
+}
+
+/** Opens after a third of the time from the first exchange to the election, or earlier to close by `closesBy`. */
+function defaultReserve(first: ExchangeTimes, { opensAt }: ElectionDraft, closesBy: number): ExchangeTimes {
+  const length = first.closesAt - first.opensAt
+  const usual = first.opensAt + Math.floor((opensAt - first.opensAt) / 3)
+  const latest = closesBy - length
+  const opens = latest >= first.closesAt ? Math.min(usual, latest) : usual
+  return { opensAt: opens, closesAt: opens + length }
+}
+
+/**
+ * The time to repeat a key ceremony without a late trustee, and then to log in and sign the rolls. Zero if
+ * the threshold needs all trustees.
+ */
+function ceremoniesMs(election: ElectionDraft, parameters: Parameters): number {
+  const size = election.trustees.length
+  if (size <= election.trusteeThreshold) return 0
+  return TWO_CEREMONIES_STEPS * leastStepMs(parameters, election, size) + HAND_SIGNING_MS
+}
+
+/**
+ * Adds an opening that would do, if the last exchange closes less than `safeMs` before the election, or the
+ * first one opens too soon for a second key ceremony.
+ */
+function withSafeOpening(
+  plan: ExchangePlan,
+  { election, exchange }: ElectionWithExchange,
+  safeMs: number,
+  { now, parameters }: ExchangeSurroundings,
+): ExchangePlan {
+  const { closesAt } = plan.reserve ?? plan.first
+  const keysMs = ceremoniesMs(election, parameters)
+  const isEarly = keysMs > 0 && plan.first.opensAt < now + keysMs
+  if (!isEarly && closesAt + safeMs <= election.opensAt) return plan
+  const rounded = (time: number): number => Math.ceil((time + HAND_SIGNING_MS) / MINUTE_MS) * MINUTE_MS
+  const safeExchangeAt = isEarly && exchange.opensAt ? rounded(now + keysMs) : undefined
+  const delay = safeExchangeAt === undefined ? 0 : safeExchangeAt - plan.first.opensAt
+  // Default times move with the opening. They fit if it is twice as far away as the room after them, and
+  // three times as far as the room before them.
+  const safeOpensAt = rounded(Math.max(closesAt + delay + safeMs, now + 2 * safeMs, now + 3 * keysMs))
+  return { ...plan, safeOpensAt, ...(safeExchangeAt !== undefined && { safeExchangeAt }) }
+}
+
+/** Adds the time that is left after slow and missed turns, if people need more to sign the roll. */
+function withSigningTime(
+  plan: ExchangePlan,
+  election: ElectionDraft,
+  safeMs: number,
+  parameters: Parameters,
+): ExchangePlan {
+  const turnsMs = Math.max(mixingTimes(election, plan.sizes, parameters).mostMs, safeMs - EXCHANGE_SIGNING_MS)
+  const signingMs = Math.max(0, election.opensAt - (plan.reserve ?? plan.first).closesAt - turnsMs)
+  return signingMs < HAND_SIGNING_MS ? { ...plan, signingMs } : plan
+}
+
+function timesOf(
+  field: string,
+  written: WrittenTimes,
+  preset: ExchangeTimes,
+  { now, timeZone }: ExchangeSurroundings,
+): Result<ExchangeTimes, PlanRefusal> {
+  const opensAt = written.opensAt ? readTime(`${field}.opensAt`, written.opensAt, now, timeZone) : undefined
+  if (opensAt?.ok === false) return opensAt
+  const opens = opensAt?.value ?? preset.opensAt
+  const closesAt = written.closesAt
+    ? readTime(`${field}.closesAt`, written.closesAt, now, timeZone)
+    : ok(opens + preset.closesAt - preset.opensAt)
+  if (!closesAt.ok) return closesAt
+  if (opens <= now)
+    return refuse('draft-invalid', `"${field}": it would open in the past; voters log in before`)
+  return closesAt.value > opens
+    ? ok({ opensAt: opens, closesAt: closesAt.value })
+    : refuse('draft-invalid', `"${field}": closesAt must be after opensAt`)
+}
+
+const isList = (weights: ExchangeFields['weights']): weights is readonly number[] => Array.isArray(weights)
+
+function sizesOf(
+  { voters, weights }: ExchangeFields,
+  listed: readonly bigint[] | undefined,
+): Result<readonly ExchangeSize[], PlanRefusal> {
+  if (listed !== undefined && (voters ?? weights) !== undefined)
+    return refuse(
+      'draft-invalid',
+      '"exchange": leave out voters and weights, because the list of voters has them',
+    )
+  const counts = new Map<bigint, number | undefined>()
+  if (listed !== undefined) for (const weight of listed) counts.set(weight, (counts.get(weight) ?? 0) + 1)
+  else if (isList(weights)) for (const weight of weights) counts.set(BigInt(weight), undefined)
+  else for (const [weight, count] of Object.entries(weights ?? {})) counts.set(BigInt(weight), count)
+  if (voters !== undefined && counts.size > 0)
+    return refuse(
+      'draft-invalid',
+      '"exchange": say with weights how many voters have each weight, and leave out voters',
+    )
+  if (counts.size === 0) counts.set(1n, voters)
+  if ([...counts.keys()].some((weight) => weight < 1n || weight > MAX_TOTAL_WEIGHT))
+    return refuse('draft-invalid', `"exchange": a weight is a number from 1 to ${MAX_TOTAL_WEIGHT}`)
+  return ok(
+    [...counts]
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([weight, of]) => ({
+        weight,
+        ...(of !== undefined && { voters: of }),
+        groups: Math.ceil((of ?? 1) / EXCHANGE_VOTERS_MAX),
+      })),
+  )
+}
+
+/** How long the trustees need from the closing of an exchange to its credentials, if no validator is late; and at most, as long as they are honest. */
+export function mixingTimes(
+  election: Pick<ElectionDraft, 'mandatoryTrustees' | 'trusteeThreshold'>,
+  sizes: readonly ExchangeSize[],
+  parameters: Parameters,
+): { readonly leastMs: number; readonly mostMs: number } {
+  const turns = election.mandatoryTrustees.length + election.trusteeThreshold
+  const voters = sizes.reduce((sum, size) => sum + (size.voters ?? 0), 0)
+  const { blockIntervalMs } = parameters
+  const quick = { heartbeatMs: blockIntervalMs, roundTimeoutMs: blockIntervalMs }
+  const allMs = (of: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>): number =>
+    turns * mixingTurnMs(1, voters, of)
+  return { leastMs: allMs(quick), mostMs: allMs(parameters) }
+}
+
+/**
+ * How long before the election an exchange must close, so that as many trustees can miss their turns as the
+ * threshold tolerates. Zero if it tolerates none.
+ */
+function safeRoomMs(election: ElectionDraft, sizes: readonly ExchangeSize[], parameters: Parameters): number {
+  const missed = election.trustees.length - election.trusteeThreshold
+  if (missed <= 0) return 0
+  // A turn grows with the ballots. If the file does not count the voters, a group can be full.
+  const largest = Math.max(
+    ...sizes.map(({ voters = EXCHANGE_VOTERS_MAX, groups }) => Math.ceil(voters / groups)),
+  )
+  const turnMs = mixingTurnMs(1, largest, parameters)
+  // One more turn is for the decryption.
+  const ms = mixingTimes(election, sizes, parameters).mostMs + (missed + 1) * turnMs + EXCHANGE_SIGNING_MS
+  return Math.ceil(ms / 1000) * 1000
+}
+
+function roomFault(
+  what: string,
+  { closesAt }: ExchangeTimes,
+  election: ElectionDraft,
+  sizes: readonly ExchangeSize[],
+  parameters: Parameters,
+): string | undefined {
+  const needed = mixingTimes(election, sizes, parameters).leastMs + EXCHANGE_SIGNING_MS
+  const left = election.opensAt - closesAt
+  const seconds = (ms: number): number => Math.ceil(ms / 1000)
+  if (left >= needed) return undefined
+  return left <= 0
+    ? `${what} closes when the election is already open; it must close before, and the trustees need ${seconds(needed)} s to shuffle its ballots`
+    : `${what} closes ${seconds(left)} s before the election opens; the trustees need ${seconds(needed)} s to shuffle its ballots, and then registrars must sign the roll of the election`
+}

@@ -1,0 +1,79 @@
+/**
+ * The draft file of a poll: the draft of an election with a list of `electorates`. Each is a name, or an object with a name and its own registrars, trustees
+ * and thresholds. Questions, texts and times are the same for all.
+ */
+import * as z from 'zod'
+import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import type { ElectionDraft, IdentifiedPoll, PollNames } from '../../../core/ledger/index.ts'
+import { checkDraft, pollDrafts, pollFault } from '../../../core/ledger/index.ts'
+import { type DraftSurroundings, readDraft } from './draft-file.ts'
+
+/** The fields that an electorate may have of its own; they are those of a draft. */
+const OWN = z.strictObject({
+  name: z.string(),
+  registrars: z.unknown(),
+  registrarThreshold: z.unknown(),
+  trustees: z.unknown(),
+  trusteeThreshold: z.unknown(),
+  mandatoryTrustees: z.unknown(),
+  credentialAuthority: z.unknown(),
+})
+const POLL = z.looseObject({
+  name: z.string(),
+  uuid: z
+    .undefined({ error: 'leave it out: psephos computes the uuids of a poll from its contents' })
+    .optional(),
+  electorates: z.array(
+    z.union([z.string(), OWN.partial().required({ name: true })], {
+      error: `an electorate is a name, or an object with a name and any of ${Object.keys(OWN.shape).slice(1).join(', ')}`,
+    }),
+  ),
+})
+
+/** A poll whose elections have no uuids yet. These also depend on the administrator and the network. */
+export interface PollDraft {
+  readonly names: PollNames
+  readonly drafts: readonly ElectionDraft[]
+}
+
+/** Whether a file drafts a poll. */
+export function isPollFile(json: unknown): boolean {
+  return typeof json === 'object' && json !== null && 'electorates' in json
+}
+
+/** Parses the JSON value of a poll file; an error in an electorate names it. */
+export function readPollDraft(
+  json: unknown,
+  surroundings: DraftSurroundings,
+): Result<PollDraft, Refusal<'draft-invalid'>> {
+  const parsed = POLL.safeParse(json)
+  if (!parsed.success) {
+    const [issue] = parsed.error.issues
+    return refuse('draft-invalid', `"${issue?.path.join('.') || 'electorates'}": ${issue?.message}`)
+  }
+  const { electorates, uuid: _, ...common } = parsed.data
+  const own = electorates.map((one) => (typeof one === 'string' ? { name: one } : one))
+  const names: PollNames = { poll: common.name, electorates: own.map(({ name }) => name) }
+  const fault = pollFault(names)
+  if (fault !== undefined) return refuse('draft-invalid', `"electorates": ${fault}`)
+  const drafts: ElectionDraft[] = []
+  for (const { name, ...fields } of own) {
+    const draft = readDraft({ ...common, ...fields }, surroundings)
+    if (!draft.ok) return refuse('draft-invalid', `electorate "${name}": ${draft.error.detail}`)
+    drafts.push(draft.value)
+  }
+  return ok({ names, drafts })
+}
+
+/** Gives the drafts their uuids and checks them again. Also returns the id of the poll. */
+export function identifiedDrafts(
+  { names, drafts }: PollDraft,
+  { networkId, administrator }: { readonly networkId: Uint8Array; readonly administrator: Uint8Array },
+): Result<IdentifiedPoll, Refusal<'draft-invalid'>> {
+  const identified = pollDrafts(networkId, administrator, names, drafts)
+  for (const draft of identified.drafts) {
+    const checked = checkDraft(draft)
+    if (!checked.ok) return refuse('draft-invalid', `"${draft.name}": ${checked.error.detail}`)
+  }
+  return ok(identified)
+}

@@ -1,0 +1,116 @@
+/** Shows a draft in words, as voters will see it, before it is fixed for good. */
+
+import { exchangeIn, statedMethod } from '../../../core/election/any/index.ts'
+import type { Method } from '../../../core/election/counting/index.ts'
+import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { localTimeText } from '../local-time.ts'
+import { tieLines } from '../records/ties.ts'
+import { oneLine } from '../text.ts'
+
+/** Returns lines with all texts, rules and times of a draft. Times are those of the clocks in the zone. */
+export function draftPreview(draft: ElectionDraft, timeZone: string): readonly string[] {
+  const { name, description, questions, opensAt, closesAt } = draft
+  return [
+    oneLine(name),
+    ...(description === '' ? [] : [description]),
+    ...questions.flatMap((question, i) => [
+      '',
+      ...questionPreview(question, questions.length === 1 ? '' : `${i + 1}. `),
+    ]),
+    ...notesOn(questions),
+    '',
+    `opens   ${localTimeText(opensAt, timeZone)}`,
+    `closes  ${localTimeText(closesAt, timeZone)}, ${durationText(closesAt - opensAt)} later`,
+  ]
+}
+
+function questionPreview(question: AnyQuestion, number: string): readonly string[] {
+  return [
+    `${number}${oneLine(question.question)}  (${ruleText(question)})`,
+    ...answerLines(question),
+    ...gradeLines(question),
+    ...tieLines(question),
+  ]
+}
+
+/** A line for each grade, because the name of one can look like a list of several. */
+function gradeLines(question: AnyQuestion): readonly string[] {
+  const grades = (isNumbers(question) && statedMethod(question)?.grades) || []
+  return grades.map((grade, i) => `   grade ${i + 1} of ${grades.length}: ${oneLine(grade)}`)
+}
+
+/** A line for each answer. The candidates of a list stand below it. */
+export function answerLines(question: AnyQuestion): readonly string[] {
+  if (exchangeIn([question]) !== undefined) return []
+  if (!isLists(question)) return question.answers.flat().map((answer) => `   - ${oneLine(answer)}`)
+  return question.answers.flatMap(([list = '', ...candidates]) => [
+    `   - ${oneLine(list)}`,
+    ...candidates.map((candidate) => `     - ${oneLine(candidate)}`),
+  ])
+}
+
+/** How a method is called in a sentence. */
+const METHOD_NAMES: Readonly<Record<Method, string>> = {
+  'instant-runoff': 'instant runoff',
+  stv: 'STV',
+  'scottish-stv': 'Scottish STV',
+  schulze: 'the Schulze method',
+  'majority-judgment': 'majority judgment',
+  'majority-judgment-belenios': 'majority judgment as Belenios counts it',
+  borda: 'the Borda count',
+  score: 'points',
+  approval: 'approval',
+}
+
+/** Says what voters do with the answers, and how their ballots are counted. */
+function countingText(question: NumbersQuestion): string {
+  if (exchangeIn([question]) !== undefined) return 'each voter hands in one, which nobody can link to a name'
+  const stated = statedMethod(question)
+  if (stated === undefined) return 'give each answer a number; no known method counts them'
+  const { method, settings, grades, isBlankAllowed } = stated
+  const { seats = 1, most = 1 } = settings
+  const blank = isBlankAllowed ? '' : '; no blank vote'
+  const counted = `counted by ${METHOD_NAMES[method]}${seats > 1 ? `, ${seats} seats` : ''}${blank}`
+  const best = `"${oneLine(grades[0] ?? '')}" counts as the best`
+  if (grades.length > 0) return `give each answer a grade: ${oneLine(grades.join(', '))}; ${best}; ${counted}`
+  if (method === 'approval') return `mark each answer that you accept; ${counted}`
+  return method === 'score'
+    ? `give each answer up to ${most} points; ${counted}`
+    : `rank the answers; ${counted}`
+}
+
+/** What an administrator has to know of a draft before it is fixed, besides its texts. */
+function notesOn(questions: readonly AnyQuestion[]): readonly string[] {
+  return questions.some(isNumbers)
+    ? [
+        '',
+        'After the election, everybody can see each ranking and each grade, without the voter. ' +
+          'So a voter can be asked for an unusual one as a proof.',
+        'If people also vote on paper, psephos names no winners by itself: ' +
+          'their rankings and grades must be counted together with the electronic ones.',
+      ]
+    : []
+}
+
+/** Says how many answers a voter may choose. */
+export function ruleText(question: AnyQuestion): string {
+  if (isLists(question)) return 'choose one list, and at least one candidate of it'
+  if (isNumbers(question)) return countingText(question)
+  const { min, max, blank } = question
+  const choice = min === max ? `choose ${min}` : min === 0 ? `choose up to ${max}` : `choose ${min} to ${max}`
+  return blank ? `${choice}, or vote blank` : choice
+}
+
+export function durationText(ms: number): string {
+  const minutes = Math.round(ms / 60_000)
+  const parts = [
+    [Math.floor(minutes / 1440), 'day'],
+    [Math.floor(minutes / 60) % 24, 'hour'],
+    [minutes % 60, 'minute'],
+  ] as const
+  const shown = parts
+    .filter(([count]) => count > 0)
+    .map(([count, unit]) => `${count} ${unit}${count === 1 ? '' : 's'}`)
+  return shown.length === 0 ? 'less than a minute' : shown.join(' ')
+}

@@ -1,0 +1,117 @@
+/**
+ * The questions of a draft file. Besides Belenios' own form, people write what they mean:
+ *
+ *     { question, answers, min, max, blank }           voters choose some of the answers
+ *     { question, answers, method, ... }               voters rank or grade them; `method` is one of `psephos count`, and needs its seats, grades or points
+ *     { question, lists: [{ name, candidates }] }      voters choose a list, and candidates of it
+ */
+import * as z from 'zod'
+import { type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { methodExtra, type NumbersQuestion, statedMethod } from '../../../core/election/any/index.ts'
+import { METHODS } from '../../../core/election/counting/index.ts'
+import { type AnyQuestion, parseAnyQuestions } from '../../../core/election/index.ts'
+import { nameKey } from '../voters/names.ts'
+
+const COUNTED = z.strictObject({
+  question: z.string(),
+  answers: z.array(z.string()),
+  method: z.enum(METHODS, { error: `a method is one of ${METHODS.join(', ')}` }),
+  seats: z.int().min(1).optional(),
+  grades: z.array(z.string()).min(2).optional(),
+  points: z.int().min(1).max(255).optional(),
+  ties: z.literal('earlier-rounds').optional(),
+  tieOrder: z.array(z.string()).optional(),
+  blank: z.boolean().default(true),
+})
+/** A question that voters answer with a number for each answer, as people write it. */
+type CountedQuestion = z.infer<typeof COUNTED>
+
+const LISTS = z.strictObject({
+  question: z.string(),
+  lists: z.array(z.strictObject({ name: z.string(), candidates: z.array(z.string()).min(1) })).min(2),
+})
+
+/** The most points for an answer if the draft names none. */
+const SCORE_POINTS = 10
+const SEATED: readonly string[] = ['stv', 'scottish-stv']
+/** Methods whose ballots have a grade for each answer. */
+const GRADED: readonly string[] = ['majority-judgment', 'majority-judgment-belenios']
+
+/** Reads the questions of a draft, and finds texts that voters could not tell apart or could not read. */
+export function readQuestions(
+  json: readonly unknown[],
+): Result<readonly AnyQuestion[], Refusal<'draft-invalid'>> {
+  const written: unknown[] = []
+  for (const [i, question] of json.entries()) {
+    const belenios = beleniosForm(question)
+    if (typeof belenios === 'string') return refuse('draft-invalid', `question ${i + 1}: ${belenios}`)
+    written.push(belenios)
+  }
+  const questions = parseAnyQuestions(written)
+  if (!questions.ok) return refuse('draft-invalid', questions.error.detail)
+  const fault = faultOfTexts(questions.value)
+  return fault === undefined ? questions : refuse('draft-invalid', fault)
+}
+
+/** The question in Belenios' form, or what is wrong with it. */
+function beleniosForm(question: unknown): object | string | undefined {
+  if (typeof question !== 'object' || question === null) return question as undefined
+  if ('method' in question) {
+    const read = COUNTED.safeParse(question)
+    return read.success ? countedForm(read.data) : issueOf(read.error)
+  }
+  if (!('lists' in question)) return question
+  const read = LISTS.safeParse(question)
+  if (!read.success) return issueOf(read.error)
+  const answers = read.data.lists.map(({ name, candidates }) => [name, ...candidates])
+  return { type: 'Lists', value: { answers, question: read.data.question } }
+}
+
+function countedForm(written: CountedQuestion): object | string {
+  const { question, answers, method, grades = [], seats, points, ties, tieOrder, blank } = written
+  if (GRADED.includes(method) !== grades.length > 0)
+    return grades.length > 0
+      ? `the method ${method} has no grades`
+      : `the method ${method} needs grades, best first, such as grades: [Excellent, Good, Fair, Poor]`
+  if (SEATED.includes(method) && seats === undefined)
+    return `the method ${method} needs seats, such as seats: 3`
+  const order = tieOrder?.map((name) => answers.indexOf(name))
+  if (order && (order.length !== answers.length || new Set(order).size < order.length || order.includes(-1)))
+    return '"tieOrder" must have each answer once, as it is written in "answers"'
+  const settings = {
+    answers: answers.length,
+    ...(seats !== undefined && { seats }),
+    ...(method === 'score' && { most: points ?? SCORE_POINTS }),
+    ...(ties && { looksBack: true }),
+    ...(order && { tieOrder: order }),
+  }
+  const extra = methodExtra({ method, settings, grades, isBlankAllowed: blank })
+  const draft: NumbersQuestion = { type: 'NonHomomorphic', question, answers, extra }
+  const isReadable = statedMethod(draft) !== undefined && (seats ?? 1) <= answers.length
+  if (!isReadable) return `the method ${method} does not have these seats, points or rules for ties`
+  return { type: 'NonHomomorphic', value: { answers, question }, extra: JSON.parse(extra) as unknown }
+}
+
+function issueOf({ issues }: z.ZodError): string {
+  const [issue] = issues
+  const place = issue?.path.join('.') ?? ''
+  const message = issue?.message.replace(/^Invalid input: /, '') ?? 'malformed'
+  return place === '' ? message : `"${place}": ${message}`
+}
+
+/** Finds questions and answers that voters could not tell apart or could not read. The ledger accepts them, but nobody can change a draft. */
+function faultOfTexts(questions: readonly AnyQuestion[]): string | undefined {
+  for (const [i, { question, answers }] of questions.entries()) {
+    const place = `question ${i + 1}`
+    if (question.trim() === '') return `${place} has no text`
+    const seen = new Map<string, string>()
+    for (const [k, answer] of answers.flat().entries()) {
+      const earlier = seen.get(nameKey(answer))
+      if (answer.trim() === '') return `${place}: answer ${k + 1} has no text`
+      if (earlier !== undefined)
+        return `${place}: the answers "${earlier}" and "${answer}" are the same; voters could not tell them apart`
+      seen.set(nameKey(answer), answer)
+    }
+  }
+  return undefined
+}

@@ -1,0 +1,85 @@
+/** Signs drafts and sends them. A command that was interrupted can be repeated: drafts that exist already are not sent again. */
+
+import type { CertifiedElection } from '../../../client/index.ts'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import {
+  type ElectionDraft,
+  type ElectionRecord,
+  signTransaction,
+  type TransactionOf,
+  transactionId,
+} from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../error.ts'
+import type { Connection } from '../network.ts'
+import type { Pen } from '../offices.ts'
+import { send } from '../transact.ts'
+
+type SignedDraft = TransactionOf<'draft'>
+
+export function signDraft(
+  { trust }: Pick<Connection, 'trust'>,
+  draft: ElectionDraft,
+  { publicKey, privateKey }: Pen,
+): SignedDraft {
+  const body = { kind: 'draft', draft, administrator: publicKey } as const
+  return signTransaction(trust.networkId, body, privateKey) as SignedDraft
+}
+
+/** The uuids of all elections of the network. */
+export async function knownUuids({ client }: Pick<Connection, 'client'>): Promise<ReadonlySet<string>> {
+  return new Set(orFail(await client.elections()).elections.map(({ uuid }) => uuid))
+}
+
+/**
+ * Sends these drafts and waits until all are final. Fails if the network has another election under one of their uuids.
+ */
+export async function sendDrafts(
+  connection: Connection,
+  drafts: readonly ElectionDraft[],
+  pen: Pen,
+  timeoutS: number,
+): Promise<readonly CertifiedElection[]> {
+  const signed = drafts.map((draft) => signDraft(connection, draft, pen))
+  await send(connection, signed).catch(async (error: unknown) => {
+    if (error instanceof OfficeError && error.code === 'election-exists')
+      await requireUntaken(connection, signed)
+    throw error
+  })
+  const final: CertifiedElection[] = []
+  for (const [i, { uuid }] of drafts.entries()) {
+    const election = orFail(await connection.client.waitFor(uuid, () => true, timeoutS * 1000))
+    requireOwn(election.record, signed[i]!)
+    final.push(election)
+  }
+  return final
+}
+
+/** Fails if another administrator has an election under the uuid of one of these drafts. */
+async function requireUntaken({ client }: Connection, drafts: readonly SignedDraft[]): Promise<void> {
+  for (const sent of drafts) {
+    const read = await client.election(sent.draft.uuid)
+    if (read.ok && !equalBytes(read.value.record.administrator, sent.administrator))
+      throw idTaken(read.value.record)
+  }
+}
+
+/** Compares a record with the draft that was sent, because another draft with the same uuid can be first. */
+function requireOwn(record: ElectionRecord, sent: SignedDraft): void {
+  const { draft, administrator } = record
+  if (equalBytes(transactionId({ ...sent, draft, administrator }), transactionId(sent))) return
+  if (equalBytes(administrator, sent.administrator))
+    throw new OfficeError(
+      'election-exists',
+      `you have drafted another election ${draft.uuid} at the same time`,
+    )
+  throw idTaken(record)
+}
+
+export function idTaken({ draft, administrator }: ElectionRecord): OfficeError {
+  return new OfficeError(
+    'id-taken',
+    `the election ${draft.uuid} is not yours: ` +
+      `the administrator with the key ${toHex(administrator)} took its id first. ` +
+      'Give this id to no voter. Tell the validators, and draft your election again with another "uuid"',
+  )
+}

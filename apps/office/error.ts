@@ -1,0 +1,33 @@
+/** The error of clerks', registrars' and auditors' work. */
+import type { Refusal, Result } from '../../core/base/index.ts'
+
+export class OfficeError extends Error {
+  override readonly name: string = 'OfficeError'
+  readonly code: string
+  constructor(code: string, message: string, cause?: unknown) {
+    super(message, cause === undefined ? undefined : { cause })
+    this.code = code
+  }
+}
+
+export function usageError(message: string): OfficeError {
+  return new OfficeError('usage', message)
+}
+
+/** Returns the value of a result, or throws its refusal as an `OfficeError`. */
+export function orFail<T>(result: Result<T, Refusal>): T {
+  if (result.ok) return result.value
+  throw new OfficeError(result.error.code, result.error.detail)
+}
+
+/** Like {@link orFail}, for what was read from a file. The error names the file. */
+export function ofFile<T>(file: string, read: Result<T, Refusal>): T {
+  if (read.ok) return read.value
+  throw new OfficeError(read.error.code, `${file}: ${read.error.detail}`)
+}
+
+/** Throws an error again; if an aborted signal caused it, as `interrupted`. */
+export function interrupted(error: unknown): never {
+  if (!(error instanceof Error && error.name === 'AbortError')) throw error
+  throw new OfficeError('interrupted', 'stopped on request before it was done')
+}

@@ -1,0 +1,157 @@
+/** Compares a registrar's roll with the exchanges of its election before it is signed. */
+
+import type { Client } from '../../../client/index.ts'
+import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
+import { exchangeIn, groupOf, isReserveOf } from '../../../core/election/any/index.ts'
+import { type ElectionRecord, exchangeFault } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../error.ts'
+import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../limits.ts'
+import { localTime } from '../local-time.ts'
+import type { Desk } from '../prompter.ts'
+import { count } from '../text.ts'
+import { heldExchanges } from '../voters/fixed-registers.ts'
+import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
+
+/** A roll that a registrar wants to check or sign. */
+interface OtherRoll {
+  readonly file: string
+  readonly hash: Uint8Array
+  readonly entries: ExchangedRoll['entries']
+}
+
+/** Fails if the election has exchanges and this is not the roll that follows from them. Returns false if it has none. */
+export async function requireExchanged(
+  client: Client,
+  uuid: string,
+  { file, hash, entries }: OtherRoll,
+  options: ListedExchangeOptions,
+  desk: Desk,
+): Promise<boolean> {
+  const election = orFail(await client.election(uuid))
+  await requireSoundExchange(client, election.record, { file, entries }, desk)
+  const all = orFail(await client.exchanges(election))
+  if (all.length === 0) return false
+  const right = await exchangedRoll(uuid, all, options, desk)
+  showExchanges(right, desk)
+  if (equalBytes(rollHash(right), hash)) return true
+  const textOf = ({ credential, weight }: ExchangedRoll['entries'][number]): string =>
+    `${toHex(credential)},${weight}`
+  const known = new Set(right.entries.map(textOf))
+  const given = new Set(entries.map(textOf))
+  const added = [...given].filter((entry) => !known.has(entry)).length
+  const missing = [...known].filter((entry) => !given.has(entry)).length
+  throw new OfficeError(
+    'roll-differs',
+    `${file} is not the roll that follows from the exchanges of election ${uuid}: ${added} of its voters did not come out of them, and ${missing} are missing. Write the right one with psephos roll exchange ${uuid} --out DIR`,
+  )
+}
+
+/** Whether an exchange lacks ballots, and was open so briefly that its voters may have missed it. */
+export function isShortExchange({ draft, roll, voted }: ElectionRecord): boolean {
+  return voted < (roll?.voters ?? 0) && draft.closesAt - draft.opensAt < EXCHANGE_FAIR_MS
+}
+
+/** Asks before a registrar signs a roll without voters who had little time to exchange their tickets. */
+export async function confirmShortExchanges(client: Client, uuid: string, desk: Desk): Promise<void> {
+  const election = orFail(await client.election(uuid))
+  if (election.record.roll !== undefined) return
+  const short = heldExchanges(orFail(await client.exchanges(election))).filter(isShortExchange)
+  const lines = short.map(
+    ({ draft: { uuid: id, opensAt, closesAt }, roll, voted }) =>
+      `exchange ${id} was open only from ${localTime(opensAt)} to ${localTime(closesAt)}, ` +
+      `for ${durationText(closesAt - opensAt)}, and lacks ${count(roll!.voters - voted, 'voter')}`,
+  )
+  const what = 'You are about to sign a roll without these voters. Sign only if they had enough time.'
+  if (lines.length === 0 || (await desk.confirms([...lines, what]))) return
+  throw new OfficeError(
+    'not-confirmed',
+    'nothing was signed. Tell the other registrars, and ask the administrator for a new draft',
+  )
+}
+
+/**
+ * Warns and asks before a registrar signs the roll of a reserve whose first exchange is not abandoned. With
+ * `refuses`, it fails instead.
+ */
+export async function confirmReserve(
+  client: Client,
+  { draft, roll }: ElectionRecord,
+  refuses: boolean,
+  desk: Desk,
+): Promise<void> {
+  const stated = exchangeIn(draft.questions)
+  if (stated?.isReserve !== true || roll !== undefined) return
+  const election = orFail(await client.election(stated.election))
+  const first = orFail(await client.exchanges(election)).find((one) => isReserveOf(stated, one))
+  if (first?.read.record.phase === 'abandoned') return
+  desk.warn(
+    `exchange ${draft.uuid} is a reserve that is not needed so far. With a roll it is decrypted in any case, ` +
+      'and the two results show the credentials of voters who are in only one',
+  )
+  if (!refuses && (await desk.confirms(['You are about to sign its roll all the same.']))) return
+  throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')
+}
+
+/** Shows the tickets and ballots of each exchange, and warns of voters who are not on the roll. */
+function showExchanges({ exchanges }: ExchangedRoll, desk: Desk): void {
+  for (const { uuid, weight, tickets, ballots } of exchanges) {
+    desk.progress(
+      `exchange ${uuid}, weight ${weight}: ${count(tickets, 'ticket')}, ${count(ballots, 'ballot')}`,
+    )
+    if (ballots < tickets)
+      desk.warn(
+        `${tickets - ballots} of ${count(tickets, 'voter')} of weight ${weight} have no ballot in exchange ${uuid}, ` +
+          'so they cannot vote electronically',
+      )
+  }
+}
+
+/**
+ * Fails if the roll is for an exchange that does not count for its election, or has a ticket of another group. Warns of
+ * a small group.
+ */
+async function requireSoundExchange(
+  client: Client,
+  record: ElectionRecord,
+  { file, entries }: Omit<OtherRoll, 'hash'>,
+  desk: Pick<Desk, 'warn'>,
+): Promise<void> {
+  const { uuid, questions } = record.draft
+  const stated = exchangeIn(questions)
+  if (stated === undefined) return
+  const election = orFail(await client.election(stated.election))
+  const counting = orFail(await client.exchanges(election))
+  if (!counting.some(({ read }) => read.record.draft.uuid === uuid)) {
+    const fault =
+      exchangeFault(record, election.record) ??
+      'the exchanges before it leave no place for it, or its times do not fit theirs'
+    throw new OfficeError(
+      'roll-differs',
+      `exchange ${uuid} does not count for election ${stated.election}: ${fault}. ` +
+        'Do not sign a roll for it; tell the other registrars',
+    )
+  }
+  requireOwnTickets(record, { file, entries })
+  if (stated.groups > 1 && entries.length < EXCHANGE_VOTERS_MIN)
+    desk.warn(
+      `exchange ${uuid} has only ${count(entries.length, 'ticket')}, ` +
+        `because the administrator split the voters into ${stated.groups} groups. ` +
+        'Voters hide only within their group, so registrars can tell or guess whose credential is whose. ' +
+        'Fewer groups would do: ask the administrator for a new draft.',
+    )
+}
+
+/** Fails if the roll is for an exchange, and has a ticket of another group. */
+export function requireOwnTickets(record: ElectionRecord, { file, entries }: Omit<OtherRoll, 'hash'>): void {
+  const { uuid, questions } = record.draft
+  const stated = exchangeIn(questions)
+  if (stated === undefined) return
+  // The ledger cannot strike off such a ticket if its owner votes on paper.
+  const strays = entries.filter(({ credential }) => groupOf(credential, stated.groups) !== stated.group)
+  if (strays.length > 0)
+    throw new OfficeError(
+      'roll-differs',
+      `${file} has tickets of another group than that of exchange ${uuid} (${strays.length} of ${entries.length}); ` +
+        'use the roll that was made for this exchange',
+    )
+}

@@ -1,0 +1,171 @@
+/**
+ * The roll that follows from the exchanges of an election. Anybody can compute it: from the archives of the exchanges, whose last events a quorum certified, and
+ * in which every proof is verified again.
+ */
+
+import type { CertifiedExchange } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { isReserveOf } from '../../../core/election/any/index.ts'
+import {
+  compareCredentials,
+  payloadHash,
+  publicCredentialsJson,
+  type RollEntry,
+} from '../../../core/election/index.ts'
+import { auditFailure, type VerifyOptions, verifyElection } from '../audit/verify.ts'
+import { OfficeError } from '../error.ts'
+import { localTime } from '../local-time.ts'
+import type { Desk } from '../prompter.ts'
+import { count, toInteger } from '../text.ts'
+import { abandonedTexts, type Listed, uncountedTexts } from './lost.ts'
+import { type ExchangeView, exchangeView } from './view.ts'
+
+export interface ExchangeOptions extends VerifyOptions {
+  /** Whether to go on without the voters of exchanges that have no ballots, or were abandoned with their reserve. */
+  readonly withoutAbandoned?: boolean
+}
+
+/** The options, and the people on the registrar's list if there is one. */
+export interface ListedExchangeOptions extends ExchangeOptions {
+  readonly listed?: Listed | undefined
+}
+
+/** An exchange that was held, and the sizes that anybody can compare: tickets >= ballots >= credentials. */
+export interface HeldExchange extends ExchangeView {
+  readonly uuid: string
+  /** Voters on the roll of the exchange. */
+  readonly tickets: number
+  /** Of them, those who handed in a credential. */
+  readonly ballots: number
+  readonly credentials: number
+}
+
+/** The roll of an election, computed from its exchanges. */
+export interface ExchangedRoll {
+  /** In the order of a roll. */
+  readonly entries: readonly RollEntry[]
+  readonly isWeighted: boolean
+  readonly exchanges: readonly HeldExchange[]
+}
+
+/** Computes the roll of an election from its exchanges. Fails if one of them has no result yet, or no ballots. */
+export async function exchangedRoll(
+  uuid: string,
+  all: readonly CertifiedExchange[],
+  options: ListedExchangeOptions,
+  desk: Desk,
+): Promise<ExchangedRoll> {
+  const held: HeldExchange[] = []
+  const claims = new Map<string, RollEntry & { readonly closesAt: number }>()
+  for (const text of uncountedTexts(all, options.listed)) desk.warn(text)
+  const wanted = heldAmong(uuid, all, options)
+  for (const text of abandonedTexts(all, options.listed)) desk.warn(`${text}. Its voters cannot vote`)
+  for (const [i, exchange] of wanted.entries()) {
+    const { draft, roll } = exchange.read.record
+    desk.progress(`exchange ${draft.uuid}${wanted.length === 1 ? '' : ` (${i + 1} of ${wanted.length})`}`)
+    const { certified, audit, problem } = await verifyElection(draft.uuid, options, desk)
+    const { credentials: exchanged } = audit.report
+    if (problem !== undefined) throw auditFailure(`exchange ${draft.uuid}: ${problem}`)
+    if (exchanged === undefined) throw auditFailure(`exchange ${draft.uuid} has no result`)
+    held.push({
+      uuid: draft.uuid,
+      ...exchangeView(exchange),
+      tickets: roll?.voters ?? 0,
+      ballots: certified.record.voted,
+      credentials: exchanged.length,
+    })
+    // A voter of a reserve can hand in a credential that an earlier exchange has made public. It keeps its owner's
+    // weight: with the other one, the result could show the owner's vote.
+    const { closesAt } = draft
+    for (const credential of exchanged) {
+      const key = toHex(credential)
+      const known = claims.get(key)
+      if (known === undefined || (known.closesAt - closesAt || Number(exchange.weight - known.weight)) > 0)
+        claims.set(key, { credential, weight: exchange.weight, closesAt })
+    }
+  }
+  const credentials = [...claims.values()].map(({ credential, weight }) => ({ credential, weight }))
+  // If there are no credentials at all, no option helps.
+  if (credentials.length > 0) requireBallots(held, options, desk)
+  const entries = credentials.sort((a, b) => compareCredentials(a.credential, b.credential))
+  return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
+}
+
+/** An exchange without ballots keeps all its voters out, like one that was abandoned. */
+function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions, desk: Desk): void {
+  const texts = held
+    .filter(({ tickets, ballots }) => tickets > 0 && ballots === 0)
+    .map(
+      ({ uuid, weight, tickets }) =>
+        `exchange ${uuid}, for weight ${weight}, has ${count(tickets, 'ticket')} but no ballot, ` +
+        'so none of its voters can vote',
+    )
+  if (texts.length > 0 && options.withoutAbandoned !== true)
+    throw new OfficeError(
+      'exchange-abandoned',
+      `${texts.join('; ')}. If they had no fair chance, the election needs a new draft; ` +
+        'otherwise go on with --without-abandoned',
+    )
+  for (const text of texts) desk.warn(text)
+}
+
+/** The Belenios credentials hash of such a roll. */
+export function rollHash({ entries, isWeighted }: Pick<ExchangedRoll, 'entries' | 'isWeighted'>): Uint8Array {
+  return payloadHash(publicCredentialsJson(entries, isWeighted))
+}
+
+/** For each weight and group, the exchange that has a result: the first one, or its reserve if that was abandoned. */
+function heldAmong(
+  uuid: string,
+  all: readonly CertifiedExchange[],
+  { withoutAbandoned = false, listed }: ListedExchangeOptions,
+): readonly CertifiedExchange[] {
+  const phaseOf = ({ read }: CertifiedExchange): string => read.record.phase
+  return all
+    .filter(({ isReserve }) => !isReserve)
+    .flatMap((first) => {
+      const reserve = all.find((other) => isReserveOf(other, first))
+      const next = phaseOf(first) === 'abandoned' ? reserve : first
+      if (next !== undefined && phaseOf(next) === 'tallied') return [next]
+      if (next !== undefined && phaseOf(next) !== 'abandoned') {
+        const { draft, phase, roll } = next.read.record
+        if (next.isReserve && roll === undefined)
+          throw new OfficeError(
+            'not-tallied',
+            `the roll of election ${uuid} is not known yet: the reserve ${draft.uuid} has no roll. Sign its ` +
+              `roll if it has voters; otherwise repeat the command after ${localTime(draft.opensAt)}`,
+          )
+        throw new OfficeError(
+          'not-tallied',
+          `the roll of election ${uuid} is not known yet: exchange ${draft.uuid} is in phase ${phase}, and takes ballots until ${localTime(draft.closesAt)}. Repeat the command when its trustees have decrypted it`,
+        )
+      }
+      if (withoutAbandoned) return []
+      throw new OfficeError(
+        'exchange-abandoned',
+        `${abandonedTexts(all, listed).join('; ')}. If none of these voters logged in, go on with ` +
+          '--without-abandoned; otherwise they cannot vote, and the election needs a new draft',
+      )
+    })
+}
+
+/** Says how many people and credentials there are at each step. Each number can only be as large as the one before. */
+export function sizesText({ exchanges, entries }: ExchangedRoll, eligible?: number): string {
+  const sum = (of: 'tickets' | 'ballots'): number => exchanges.reduce((all, one) => all + one[of], 0)
+  const steps = [
+    ...(eligible === undefined ? [] : [`${eligible} eligible`]),
+    count(sum('tickets'), 'ticket'),
+    count(sum('ballots'), 'ballot'),
+    count(entries.length, 'credential'),
+  ]
+  return steps.join(' >= ')
+}
+
+/** What a command prints of the sizes with `--json`. */
+export function sizesView(
+  { exchanges, entries }: ExchangedRoll,
+  eligible?: number,
+): Readonly<Record<string, unknown>> {
+  const totalWeight = toInteger(entries.reduce((sum, { weight }) => sum + weight, 0n))
+  return { ...(eligible !== undefined && { eligible }), exchanges, credentials: entries.length, totalWeight }
+}

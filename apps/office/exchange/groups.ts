@@ -1,0 +1,290 @@
+/**
+ * Compares the people of an exchange with those of the election's other exchanges, so that no person has tickets in two
+ * groups. An exchange and its reserve are one group.
+ *
+ * The people of another exchange are known from its register, if that is given, or from the time when this registrar
+ * signed its roll. The folder `KEY.people` has a file for each such roll, with an HMAC under the key for each person,
+ * and a file with its tickets.
+ * Its file `compared` has a line for each set of rolls in which this registrar found no person twice.
+ *
+ * Only an accepted roll makes an exchange known: a roll that is only published can still be replaced.
+ */
+import { createHmac } from 'node:crypto'
+import { join } from 'node:path'
+import type { CertifiedExchange, Client } from '../../../client/index.ts'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { type Exchange, exchangeIn, groupOf, isReserveOf } from '../../../core/election/any/index.ts'
+import { compareCredentials, type RollEntry } from '../../../core/election/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { OfficeError, orFail } from '../error.ts'
+import { makePrivateDirectory, readText, replaceFile } from '../files.ts'
+import { ROLL_BYTES_MAX } from '../limits.ts'
+import type { Pen } from '../offices.ts'
+import type { Desk } from '../prompter.ts'
+import { comparePeople, finderOf, labelOf, quotedNames } from '../voters/compare.ts'
+import { personKey } from '../voters/directory.ts'
+import { canNote } from '../voters/fixed-registers.ts'
+import type { Registered } from '../voters/register.ts'
+import type { Voter } from '../voters/voter-list.ts'
+import { rollHash } from './credentials.ts'
+
+/** A registrar who signs. `key` is the path of the private key. */
+export interface Signer {
+  readonly key: string
+  readonly pen: Pen
+}
+
+/** The people of the registrar's list who have a ticket for an exchange. */
+export interface Holders {
+  readonly uuid: string
+  /** The hash of the roll. */
+  readonly hash: Uint8Array
+  readonly exchange: Exchange
+  readonly people: readonly Voter[]
+  /** The tickets of the roll in hexadecimal. */
+  readonly tickets: readonly string[]
+}
+
+type Register = readonly Registered[]
+
+/** Returns the other exchanges of the same election; none if the record is not that of an exchange. */
+export async function otherExchanges(
+  client: Client,
+  { draft }: ElectionRecord,
+): Promise<readonly CertifiedExchange[]> {
+  const stated = exchangeIn(draft.questions)
+  if (stated === undefined) return []
+  const all = orFail(await client.exchanges(orFail(await client.election(stated.election))))
+  return all.filter(({ read }) => read.record.draft.uuid !== draft.uuid)
+}
+
+/** Returns the hash of the accepted roll, or those of the rolls that can still be accepted. */
+export function hashesOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[] {
+  return (roll === undefined ? rolls : [roll]).map(({ hash }) => hash)
+}
+
+/** Returns the roll that has exactly the tickets of a register. */
+export function rollOfRegister(register: Register): { entries: readonly RollEntry[]; hash: Uint8Array } {
+  const tickets = register.map((person) => person.credentialOf()).sort(compareCredentials)
+  const entries = tickets.map((credential) => ({ credential, weight: 1n }))
+  return { entries, hash: rollHash({ entries, isWeighted: false }) }
+}
+
+/** Whether this roll of an exchange is accepted, or has the signature of this registrar. */
+function isVouched({ roll, rolls }: ElectionRecord, hash: Uint8Array, signer: Signer | undefined): boolean {
+  const isOwn = (key: Uint8Array): boolean => signer !== undefined && equalBytes(key, signer.pen.publicKey)
+  return roll !== undefined || rolls.some((one) => equalBytes(one.hash, hash) && one.signers.some(isOwn))
+}
+
+/**
+ * Sets apart the registers that have exactly the tickets of another exchange's roll, and finds their people.
+ * One registrar alone can publish a copy of any roll there. Such a copy is left out, and
+ * {@link requireOneGroupEach} warns that its exchange was not compared.
+ */
+export function splitRegisters(
+  registers: readonly Register[],
+  ownHash: Uint8Array,
+  others: readonly CertifiedExchange[],
+  list: readonly Voter[],
+  signer?: Signer,
+): { readonly own: readonly Register[]; readonly given: readonly Holders[] } {
+  if (others.length === 0 || registers.length === 1) return { own: registers, given: [] }
+  const own: Register[] = []
+  const given: Holders[] = []
+  const find = finderOf(list)
+  for (const register of registers) {
+    const { entries, hash } = rollOfRegister(register)
+    const tickets = entries.map(({ credential }) => credential)
+    const owners = others.filter(({ read }) => hashesOf(read.record).some((one) => equalBytes(one, hash)))
+    if (owners.length === 0 || equalBytes(hash, ownHash)) own.push(register)
+    const hasWeight = ({ weight }: Exchange): boolean => register.every((one) => find(one)?.weight === weight)
+    const isCopy = (exchange: Exchange): boolean =>
+      equalBytes(hash, ownHash) ||
+      tickets.some((ticket) => groupOf(ticket, exchange.groups) !== exchange.group) ||
+      (!hasWeight(exchange) && owners.some(hasWeight))
+    for (const exchange of owners) {
+      if (!isVouched(exchange.read.record, hash, signer) && isCopy(exchange)) continue
+      const { voters: people } = comparePeople(entries, register, list, exchange)
+      given.push({
+        uuid: exchange.read.record.draft.uuid,
+        hash,
+        exchange,
+        people,
+        tickets: tickets.map(toHex),
+      })
+    }
+  }
+  return { own, given }
+}
+
+const groupKey = ({ weight, group }: Exchange): string => `${weight} ${group}`
+
+const rollName = (uuid: string, hash: Uint8Array): string => `${uuid}-${toHex(hash)}`
+
+function notePath({ key }: Signer, uuid: string, hash: Uint8Array): string {
+  return join(`${key}.people`, rollName(uuid, hash))
+}
+
+/** Whether the accepted roll of an exchange is among the named rolls. */
+function isAmong({ read: { record } }: CertifiedExchange, names: readonly string[]): boolean {
+  return record.roll !== undefined && names.includes(rollName(record.draft.uuid, record.roll.hash))
+}
+
+const comparedPath = (key: string): string => join(`${key}.people`, 'compared')
+
+async function comparedLines(key: string): Promise<readonly string[]> {
+  const path = comparedPath(key)
+  return (await exists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n') : []
+}
+
+function markOf({ pen }: Signer, { election }: Exchange, voter: Voter): string {
+  const text = `psephos/ticket-holder\n${election}\n${personKey(voter)}`
+  return createHmac('sha256', pen.privateKey).update(text).digest().toString('base64url', 0, 15)
+}
+
+/** Notes who has a ticket of this roll, and the rolls `compared`, unless the folder of the key is read-only. */
+export async function noteHolders(
+  signer: Signer,
+  { uuid, hash, exchange, people, tickets }: Holders,
+  compared: readonly string[],
+): Promise<void> {
+  if (!(await canNote(signer.key))) return
+  await makePrivateDirectory(`${signer.key}.people`)
+  const marks = people.map((voter) => markOf(signer, exchange, voter)).sort()
+  await replaceFile(notePath(signer, uuid, hash), marks.join('\n'), 0o600)
+  await replaceFile(`${notePath(signer, uuid, hash)}.tickets`, tickets.join('\n'), 0o600)
+  if (compared.length < 2) return
+  const lines = new Set([...(await comparedLines(signer.key)), compared.join(' ')])
+  await replaceFile(comparedPath(signer.key), [...lines].join('\n'), 0o600)
+}
+
+/** Reads the noted people of these exchanges. A note is not whole if the list has changed for one of them. */
+async function notedHolders(
+  signer: Signer,
+  others: readonly CertifiedExchange[],
+  list: readonly Voter[],
+): Promise<readonly (Holders & { readonly isWhole: boolean })[]> {
+  const noted = []
+  let voters: ReadonlyMap<string, Voter> | undefined
+  for (const exchange of others)
+    for (const hash of hashesOf(exchange.read.record)) {
+      const { uuid } = exchange.read.record.draft
+      const path = notePath(signer, uuid, hash)
+      if (!(await exists(path))) continue
+      voters ??= new Map(list.map((voter) => [markOf(signer, exchange, voter), voter]))
+      const marks = (await readText(path, ROLL_BYTES_MAX)).split('\n')
+      const people = marks.flatMap((mark) => voters?.get(mark) ?? [])
+      const hasTickets = await exists(`${path}.tickets`)
+      const tickets = hasTickets ? (await readText(`${path}.tickets`, ROLL_BYTES_MAX)).split('\n') : []
+      noted.push({ uuid, hash, exchange, people, tickets, isWhole: people.length === marks.length })
+    }
+  return noted
+}
+
+/** What a roll's people are compared with. */
+export interface OtherGroups {
+  readonly others: readonly CertifiedExchange[]
+  /** The people in the registers of other exchanges that were given. */
+  readonly given: readonly Holders[]
+  readonly list: readonly Voter[]
+  readonly signer: Signer | undefined
+  /** Only warns of people in two groups. */
+  readonly despiteExchange: boolean
+}
+
+/**
+ * Fails if a person or a ticket is in two groups, and warns of the exchanges whose people are not known.
+ * Returns the names of the rolls in which no person is twice.
+ */
+export async function requireOneGroupEach(
+  own: Holders,
+  { others, given, list, signer, despiteExchange }: OtherGroups,
+  desk: Pick<Desk, 'warn'>,
+): Promise<readonly string[]> {
+  const isUnused = (one: CertifiedExchange): boolean =>
+    one.read.record.phase === 'abandoned' ||
+    others.some((first) => isReserveOf(one, first) && first.read.record.phase === 'tallied')
+  const rivals = others.filter((one) => groupKey(one) !== groupKey(own.exchange) && !isUnused(one))
+  const uuids = rivals.map(({ read }) => read.record.draft.uuid)
+  const noted = signer === undefined ? [] : await notedHolders(signer, rivals, list)
+  const whole = [own, ...given.filter(({ uuid }) => uuids.includes(uuid))]
+  const twice = twiceText([...whole, ...noted]) ?? sharedText([...whole, ...noted])
+  if (twice !== undefined && !despiteExchange)
+    throw new OfficeError(
+      'people-differ',
+      `${twice}. Do not sign; call the registrar who made the rolls. ` +
+        'If you are replacing the rolls of all exchanges, add --despite-exchange',
+    )
+  if (twice !== undefined) desk.warn(`${twice}.`)
+  whole.push(...noted.filter(({ isWhole }) => isWhole))
+  const compared = whole.map(({ uuid, hash }) => rollName(uuid, hash))
+  const unknown = rivals.filter((one) => !isAmong(one, compared)).map(({ read }) => read.record.draft.uuid)
+  if (unknown.length > 0)
+    desk.warn(
+      'NOT COMPARED: ' +
+        `whether these people have second tickets in ${unknown.length} other exchanges of the election: ` +
+        `${quotedNames(unknown)}. A roll that is only published can still be replaced. ` +
+        'When their rolls are accepted, ' +
+        'run psephos roll sign for this roll with the registers of all exchanges after --register.',
+    )
+  return twice === undefined ? compared : []
+}
+
+/** Warns the signer of an election's roll who has not compared the people of all the exchanges that it comes from. */
+export async function warnOfUncomparedGroups(
+  client: Client,
+  uuid: string,
+  key: string,
+  desk: Pick<Desk, 'warn'>,
+): Promise<void> {
+  const all = orFail(await client.exchanges(orFail(await client.election(uuid))))
+  const held = all.filter(({ read }) => read.record.phase === 'tallied')
+  if (new Set(held.map(groupKey)).size < 2) return
+  const lines = await comparedLines(key)
+  if (lines.some((line) => held.every((one) => isAmong(one, line.split(' '))))) return
+  const uuids = held.map(({ read }) => read.record.draft.uuid)
+  desk.warn(
+    'NOT COMPARED: ' +
+      `whether a person had tickets in more than one of the exchanges ${quotedNames(uuids)}, and so can vote twice. ` +
+      `To compare, run psephos roll sign ${uuids[0]} ROLL --voters FILE --register FILE... ` +
+      'with the roll of that exchange and the registers of all of them.',
+  )
+}
+
+/** Names the people who have tickets in two groups; undefined if there are none. */
+function twiceText(all: readonly Holders[]): string | undefined {
+  const first = new Map<string, Holders>()
+  const names = new Set<string>()
+  const uuids = new Set<string>()
+  for (const holders of all)
+    for (const voter of holders.people) {
+      const key = personKey(voter)
+      const earlier = first.get(key) ?? holders
+      first.set(key, earlier)
+      if (groupKey(earlier.exchange) === groupKey(holders.exchange)) continue
+      names.add(labelOf(voter))
+      uuids.add(earlier.uuid).add(holders.uuid)
+    }
+  if (names.size === 0) return undefined
+  return (
+    `${names.size} people have tickets in more than one of the exchanges ${quotedNames([...uuids])}, ` +
+    `so they could vote twice: ${quotedNames([...names])}`
+  )
+}
+
+/** Names a ticket that is in two groups. The ledger opens it in the first, whichever voter the registrars mean. */
+function sharedText(all: readonly Holders[]): string | undefined {
+  const first = new Map<string, Holders>()
+  for (const holders of all)
+    for (const ticket of holders.tickets) {
+      const earlier = first.get(ticket) ?? holders
+      first.set(ticket, earlier)
+      if (groupKey(earlier.exchange) !== groupKey(holders.exchange))
+        return (
+          `the ticket ${ticket} is on the rolls of the exchanges ${quotedNames([earlier.uuid, holders.uuid])}, ` +
+          "so one voter could be struck off in another's place"
+        )
+    }
+  return undefined
+}

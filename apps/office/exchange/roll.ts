@@ -1,0 +1,73 @@
+/** Writes the roll that follows from the exchanges of an election. */
+
+import { OfficeError, orFail } from '../error.ts'
+import { withNetwork } from '../network.ts'
+import type { Desk } from '../prompter.ts'
+import { writeRoll } from '../voters/credentials.ts'
+import type { VoterOptions } from '../voters/voter-list.ts'
+import { votersIn } from '../voters/voters-in.ts'
+import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } from './credentials.ts'
+
+export interface ExchangeRollOptions extends ExchangeOptions, VoterOptions {
+  /** The directory for roll.json. */
+  readonly out: string
+  /** The list of all who may vote, to compare their number and their votes. */
+  readonly voters?: string
+}
+
+export interface WrittenRoll extends ExchangedRoll {
+  readonly file: string
+  readonly hash: Uint8Array
+  /** How many people the list of voters has. */
+  readonly eligible?: number
+}
+
+/** Computes the roll of an election from its exchanges, and writes it into a new file. */
+export async function writeExchangedRoll(
+  uuid: string,
+  options: ExchangeRollOptions,
+  desk: Desk,
+): Promise<WrittenRoll> {
+  const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, desk)
+  const all = await withNetwork(options, desk, async ({ client }) =>
+    orFail(await client.exchanges(orFail(await client.election(uuid)))),
+  )
+  if (all.length === 0)
+    throw new OfficeError(
+      'no-exchange',
+      `election ${uuid} was drafted without an exchange; its roll is that of psephos credentials generate, or of the voters who logged in`,
+    )
+  const roll = await exchangedRoll(uuid, all, { ...options, listed: list?.voters }, desk)
+  const eligible = list?.voters.length
+  const excess = list && excessOver(list.voters, roll)
+  if (excess !== undefined)
+    throw new OfficeError(
+      'roll-differs',
+      `${excess.tickets} were exchanged, but ${options.voters} has only ${excess.people}; ` +
+        'somebody has added voters. Compare the rolls of the exchanges with the list, and do not sign',
+    )
+  if (roll.entries.length === 0)
+    throw new OfficeError('roll-empty', 'nobody handed in a credential, so nobody could vote')
+  const file = await writeRoll(options.out, roll.entries, roll.isWeighted)
+  return { ...roll, file, hash: rollHash(roll), ...(eligible !== undefined && { eligible }) }
+}
+
+/**
+ * Finds more tickets than people, in all or of one weight. If there is no such excess, the total weight of the roll is
+ * at most that of the list.
+ */
+function excessOver(
+  voters: readonly { readonly weight: bigint }[],
+  { exchanges }: ExchangedRoll,
+): { readonly tickets: string; readonly people: string } | undefined {
+  const ticketsIn = (some: typeof exchanges): number => some.reduce((sum, one) => sum + one.tickets, 0)
+  if (ticketsIn(exchanges) > voters.length)
+    return { tickets: `${ticketsIn(exchanges)} tickets`, people: `${voters.length} people` }
+  for (const weight of new Set(exchanges.map((one) => one.weight))) {
+    const tickets = ticketsIn(exchanges.filter((one) => one.weight === weight))
+    const people = voters.filter((one) => one.weight === BigInt(weight)).length
+    if (tickets > people)
+      return { tickets: `${tickets} tickets of weight ${weight}`, people: `${people} people of this weight` }
+  }
+  return undefined
+}

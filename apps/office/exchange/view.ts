@@ -1,0 +1,82 @@
+/** Describes exchanges (`core/election/any/exchange.ts`) for the terminal and for scripts. */
+import type { CertifiedExchange } from '../../../client/index.ts'
+import { type Exchange, exchangeIn, isReserveOf } from '../../../core/election/any/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { clockTime } from '../local-time.ts'
+import { isoTime, table, toInteger } from '../text.ts'
+
+/** What commands print of an exchange with `--json`. */
+export interface ExchangeView {
+  readonly weight: number
+  /** From 0. */
+  readonly group: number
+  readonly groups: number
+  readonly isReserve: boolean
+}
+
+export function exchangeView({ weight, group, groups, isReserve }: Exchange): ExchangeView {
+  return { weight: toInteger(weight), group, groups, isReserve }
+}
+
+/** Says for which election and voters an exchange is. Undefined for other elections. */
+export function exchangeText({ questions }: Pick<ElectionDraft, 'questions'>): string | undefined {
+  const exchange = exchangeIn(questions)
+  if (exchange === undefined) return undefined
+  const { election, weight, group, groups, isReserve } = exchange
+  const parts = [
+    `makes the roll of election ${election}`,
+    `weight ${weight}`,
+    ...(groups > 1 ? [`group ${group + 1} of ${groups}`] : []),
+    ...(isReserve ? ['in reserve'] : []),
+  ]
+  return `${parts.join(', ')}. Nobody votes here`
+}
+
+/** How an exchange stands, with the numbers of its tickets and ballots. */
+export function standingView({ read, ...exchange }: CertifiedExchange): ListedExchange & {
+  readonly phase: string
+  readonly tickets: number
+  readonly ballots: number
+} {
+  const { draft, phase, roll, voted } = read.record
+  const { uuid, opensAt, closesAt } = draft
+  const times = { opensAt: isoTime(opensAt), closesAt: isoTime(closesAt) }
+  return { uuid, ...exchangeView(exchange), ...times, phase, tickets: roll?.voters ?? 0, ballots: voted }
+}
+
+export function exchangesTable(exchanges: readonly CertifiedExchange[]): string {
+  const hasResult = ({ read }: CertifiedExchange): boolean => read.record.phase === 'tallied'
+  return table([
+    ['exchange', 'weight', 'group', 'opens', 'closes', 'phase', 'tickets', 'ballots'],
+    ...exchanges.map((one) => {
+      const { uuid, group, groups, opensAt, closesAt, phase, tickets, ballots } = standingView(one)
+      const isNeeded = !exchanges.some((first) => isReserveOf(one, first) && hasResult(first))
+      return [
+        `${uuid}${one.isReserve ? ' (in reserve)' : ''}`,
+        toInteger(one.weight),
+        `${group + 1} of ${groups}`,
+        clockTime(Date.parse(opensAt)),
+        clockTime(Date.parse(closesAt)),
+        isNeeded ? phase : 'not needed',
+        tickets,
+        ballots,
+      ]
+    }),
+  ])
+}
+
+/** An exchange in a list of those of one election. */
+export interface ListedExchange extends ExchangeView {
+  readonly uuid: string
+  readonly opensAt: string
+  readonly closesAt: string
+}
+
+/** Lists the exchanges among some drafts. */
+export function listedExchanges(drafts: readonly ElectionDraft[]): readonly ListedExchange[] {
+  return drafts.flatMap(({ uuid, questions, opensAt, closesAt }) => {
+    const exchange = exchangeIn(questions)
+    if (exchange === undefined) return []
+    return [{ uuid, ...exchangeView(exchange), opensAt: isoTime(opensAt), closesAt: isoTime(closesAt) }]
+  })
+}

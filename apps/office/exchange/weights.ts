@@ -1,0 +1,24 @@
+/** Finds voters whom no exchange of an election takes, because it has none for their number of votes. */
+import type { Exchange } from '../../../core/election/any/index.ts'
+
+/** Returns the weights for which there is no exchange, the smallest first. None if the election has no exchange at all. */
+export function weightsWithoutExchange(
+  exchanges: readonly Pick<Exchange, 'weight'>[],
+  voters: readonly { readonly weight: bigint }[],
+): readonly bigint[] {
+  if (exchanges.length === 0) return []
+  const known = new Set(exchanges.map(({ weight }) => weight))
+  return [...new Set(voters.map(({ weight }) => weight))]
+    .filter((weight) => !known.has(weight))
+    .sort((a, b) => (a < b ? -1 : 1))
+}
+
+/** Returns the weights of which only some groups have an exchange, and how many groups have none. */
+export function groupsWithoutExchange(
+  exchanges: readonly Exchange[],
+): readonly { readonly weight: bigint; readonly groups: number; readonly missing: number }[] {
+  return [...new Map(exchanges.map((one) => [one.weight, one.groups]))].flatMap(([weight, groups]) => {
+    const missing = groups - exchanges.filter((one) => one.weight === weight && !one.isReserve).length
+    return missing > 0 ? [{ weight, groups, missing }] : []
+  })
+}

@@ -1,0 +1,211 @@
+/** Reads people's files up to a limit, writes files without overwriting others, and reports each error in one clear line. */
+import { randomUUID } from 'node:crypto'
+import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
+import { dirname, join, parse } from 'node:path'
+import { concatAll, type Refusal, type Result } from '../../core/base/index.ts'
+import { placeOver } from '../../node/file-system.ts'
+import { OfficeError, ofFile } from './error.ts'
+import { readTextBytes } from './reading/text.ts'
+
+/** Reads a file of at most `bytesMax` bytes. If the size of the file is known, `allocate` provides the memory. */
+export async function readInput(
+  path: string,
+  bytesMax: number,
+  allocate: (bytes: number) => Uint8Array = (bytes) => new Uint8Array(bytes),
+): Promise<Uint8Array> {
+  const file = await open(path, 'r').catch((error: unknown) => {
+    throw unreadable(path, error)
+  })
+  try {
+    const about = await file.stat()
+    if (about.size > bytesMax) throw tooLarge(path, bytesMax)
+    if (about.isFile() && about.size > 0) return await readWhole(file, allocate(about.size))
+    // A pipe or device has no size, so it is read to its end or to the limit.
+    const pieces: Uint8Array[] = []
+    let length = 0
+    for await (const piece of file.createReadStream({ autoClose: false })) {
+      pieces.push(new Uint8Array(piece))
+      length += piece.length
+      if (length > bytesMax) throw tooLarge(path, bytesMax)
+    }
+    return concatAll(pieces)
+  } catch (error) {
+    throw error instanceof OfficeError ? error : unreadable(path, error)
+  } finally {
+    await file.close()
+  }
+}
+
+/** Reads a file straight into `bytes`, and returns fewer if the file became shorter. (`readFile` would read pieces and copy them together.) */
+async function readWhole(file: FileHandle, bytes: Uint8Array): Promise<Uint8Array> {
+  let length = 0
+  while (length < bytes.length) {
+    const { bytesRead } = await file.read(bytes, length, bytes.length - length)
+    if (bytesRead === 0) break
+    length += bytesRead
+  }
+  return bytes.subarray(0, length)
+}
+
+/** Reads a text file in any usual encoding. */
+export async function readText(path: string, bytesMax: number): Promise<string> {
+  return (await readBytesAs(path, bytesMax, readTextBytes)).text
+}
+
+export async function readBytesAs<T>(
+  path: string,
+  bytesMax: number,
+  parse: (bytes: Uint8Array) => Result<T, Refusal>,
+): Promise<T> {
+  return ofFile(path, parse(await readInput(path, bytesMax)))
+}
+
+export async function readAs<T>(
+  path: string,
+  bytesMax: number,
+  parse: (text: string) => Result<T, Refusal>,
+): Promise<T> {
+  return ofFile(path, parse(await readText(path, bytesMax)))
+}
+
+/** Creates a directory that only its owner can read. An existing one keeps its files and permissions. */
+export async function makePrivateDirectory(path: string): Promise<void> {
+  await mkdir(path, { recursive: true, mode: 0o700 }).catch(unwritable(path))
+}
+
+/** Turns a name into a readable part of a file name. The caller adds a number that makes it unique. */
+export function fileName(name: string): string {
+  return name.replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, 40) || 'unnamed'
+}
+
+/** Writes a whole file atomically and replaces an earlier one. */
+export async function replaceFile(path: string, content: Uint8Array | string, mode = 0o644): Promise<void> {
+  await replaceFileBy(path, (draft) => draft.write(content), mode)
+}
+
+/** A file that is being written and does not have its final name yet. */
+export interface Draft {
+  readonly path: string
+  write(piece: Uint8Array | string): Promise<void>
+  restart(): Promise<void>
+}
+
+/** Writes a file piece by piece. Only when `write` succeeds, the file gets its name and replaces an earlier one. */
+export async function replaceFileBy<T>(
+  path: string,
+  write: (draft: Draft) => Promise<T>,
+  mode = 0o644,
+): Promise<T> {
+  const draft = join(dirname(path), `.${randomUUID()}`)
+  const failed = unwritable(path)
+  const file = await open(draft, 'ax', mode).catch(failed)
+  try {
+    const written = await write({
+      path: draft,
+      write: (piece) => file.appendFile(piece).catch(failed),
+      restart: () => file.truncate(0).catch(failed),
+    })
+    await file.sync().catch(failed)
+    await file.close()
+    await placeOver(draft, path).catch(failed)
+    return written
+  } catch (error) {
+    await file.close().catch(() => {})
+    await unlink(draft).catch(() => {})
+    throw error
+  }
+}
+
+/** Fails if the file exists. Commands call it before they do anything that cannot be undone. */
+export async function requireFree(path: string): Promise<void> {
+  const isTaken = await stat(path).then(
+    () => true,
+    () => false,
+  )
+  if (isTaken) throw fileExists(path)
+}
+
+export async function writeNewFile(path: string, content: Uint8Array | string, mode: number): Promise<void> {
+  await writeNewFileOf(path, [content], mode)
+}
+
+/** Writes a new file piece by piece. If a piece or the disk fails, the file is deleted. */
+export async function writeNewFileOf(
+  path: string,
+  pieces: AsyncIterable<Uint8Array | string> | Iterable<Uint8Array | string>,
+  mode: number,
+): Promise<void> {
+  const failed = unwritable(path)
+  const file = await open(path, 'wx', mode).catch(failed)
+  try {
+    for await (const piece of pieces) await file.appendFile(piece).catch(failed)
+    await file.sync()
+    await file.close()
+  } catch (error) {
+    await file.close().catch(() => {})
+    await unlink(path).catch(() => {})
+    throw error
+  }
+}
+
+/**
+ * Writes a document of so many pages as `out`, or as `out` with the numbers 001, 002 ... if it has more than `most`. `piecesOf` gives the pages from one number
+ * (counted from 0) to before another. If a file fails, none is left.
+ */
+export async function writeStacks(
+  out: string,
+  { pages, most }: { readonly pages: number; readonly most: number },
+  piecesOf: (from: number, upTo: number) => Iterable<string>,
+  mode: number,
+): Promise<readonly string[]> {
+  const count = Math.max(1, Math.ceil(pages / most))
+  const { dir, name, ext } = parse(out)
+  const numbered = (i: number): string => join(dir, `${name}-${String(i + 1).padStart(3, '0')}${ext}`)
+  const files = count === 1 ? [out] : Array.from({ length: count }, (_, i) => numbered(i))
+  for (const file of files) await requireFree(file)
+  const written: string[] = []
+  try {
+    for (const [i, file] of files.entries()) {
+      await writeNewFileOf(file, piecesOf(i * most, Math.min((i + 1) * most, pages)), mode)
+      written.push(file)
+    }
+  } catch (error) {
+    for (const file of written) await unlink(file)
+    throw error
+  }
+  return files
+}
+
+function tooLarge(path: string, bytesMax: number): OfficeError {
+  return new OfficeError('file-too-large', `${path} is larger than ${bytesMax} bytes; is it the right file?`)
+}
+
+export function unreadable(path: string, error: unknown): OfficeError {
+  switch (codeOf(error)) {
+    case 'ENOENT':
+    case 'ENOTDIR':
+      return new OfficeError('file-not-found', `there is no file ${path}`)
+    case 'EISDIR':
+      return new OfficeError('file-unreadable', `${path} is a directory; name a file`)
+    case 'EACCES':
+      return new OfficeError('file-unreadable', `this user may not read ${path}; check its permissions`)
+    default:
+      return new OfficeError('file-unreadable', `${path} cannot be read (${codeOf(error)})`, error)
+  }
+}
+
+/** Returns a function that throws the reason why a file cannot be written. */
+export function unwritable(path: string): (error: unknown) => never {
+  return (error) => {
+    if (codeOf(error) === 'EEXIST') throw fileExists(path)
+    throw new OfficeError('file-unwritable', `${path} cannot be written (${codeOf(error)})`, error)
+  }
+}
+
+function fileExists(path: string): OfficeError {
+  return new OfficeError('file-exists', `${path} already exists and is kept; move it, or name another file`)
+}
+
+function codeOf(error: unknown): string {
+  return error instanceof Error && 'code' in error ? String(error.code) : 'unknown reason'
+}

@@ -1,0 +1,88 @@
+/**
+ * Builds HTML from untrusted values. A template escapes every value, unless it is HTML from another template. So only this
+ * file has to prevent that a hostile name becomes markup.
+ */
+import { toBase64 } from '../../core/base/index.ts'
+import { sha256 } from '../../core/crypto/index.ts'
+
+export class Html {
+  readonly text: string
+  constructor(text: string) {
+    this.text = text
+  }
+}
+
+export type Part = Html | string | number | bigint | undefined | readonly Part[]
+
+/** Builds HTML from a template. Lists are joined, and undefined becomes an empty string. */
+export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Html {
+  return new Html(strings.map((text, i) => text + (i < parts.length ? written(parts[i]) : '')).join(''))
+}
+
+function written(part: Part): string {
+  if (part === undefined) return ''
+  if (part instanceof Html) return part.text
+  if (typeof part === 'object') return part.map(written).join('')
+  return escaped(visible(String(part)))
+}
+
+/**
+ * Replaces characters that change how other characters are shown: control characters, and marks of direction, with which a name could make a count read
+ * backwards. Joiners stay, because some scripts need them, and so do soft hyphens.
+ */
+export function visible(text: string): string {
+  return text.replace(/[^\P{C}\n\t\u00ad\u200c\u200d]/gu, '\ufffd')
+}
+
+const ENTITIES: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&quot;',
+  "'": '&#39;',
+}
+
+function escaped(text: string): string {
+  return text.replace(/[&<>"']/g, (character) => ENTITIES[character] ?? '')
+}
+
+/** Escapes a text for a field in which its author goes on writing. It comes back as it was, marks of direction included. */
+export function typed(text: string): Html {
+  return new Html(escaped(text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')))
+}
+
+/** Escapes text from another party, and isolates its direction of writing from the text around it. */
+export function foreign(text: string): Html {
+  return html`<bdi>${text}</bdi>`
+}
+
+export function listed(names: readonly string[]): Html {
+  return html`${names.map((name, i) => html`${i > 0 ? ', ' : ''}${foreign(name)}`)}`
+}
+
+export interface Head {
+  /** BCP 47. */
+  readonly language: string
+  readonly direction: 'ltr' | 'rtl'
+  readonly title: string
+  /** The CSS. It must be our own text, because it is the only part that is not escaped. */
+  readonly style: string
+}
+
+export function pageHead({ language, direction, title, style }: Head): Html {
+  return html`<!DOCTYPE html>
+<html lang="${language}" dir="${direction}">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policyOf(style)}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="referrer" content="no-referrer">
+<title>${title}</title>
+<style>${new Html(style)}</style>
+</head>`
+}
+
+/** Forbids the page to load, send or run anything. The hash allows its one style. */
+function policyOf(style: string): string {
+  return `default-src 'none'; style-src 'sha256-${toBase64(sha256(style))}='; base-uri 'none'; form-action 'none'`
+}

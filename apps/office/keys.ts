@@ -1,0 +1,39 @@
+/** Makes the keys of administrators and registrars, each with its card beside it: `clerk.key` and `clerk.card.json`. */
+import { toHex } from '../../core/base/index.ts'
+import { PRIVATE_KEY_BYTES, publicKeyOf } from '../../core/crypto/index.ts'
+import { encodeCard, type OfficeCard, signCard } from '../../node/home/card.ts'
+import { saveKey } from '../../node/keys/keys.ts'
+import type { Protection } from '../../node/keys/keystore.ts'
+import { systemRandom } from '../../node/random.ts'
+import { writeNewFile } from './files.ts'
+
+/** The office and the name that a card shows. */
+export type OfficeHolder = Pick<OfficeCard, 'office' | 'name'>
+
+/** Creates a key, and writes it and its card into new files. */
+export async function createOfficeKey(
+  path: string,
+  holder: OfficeHolder,
+  protection?: Protection,
+): Promise<OfficeCard> {
+  return saveOfficeKey(path, systemRandom(PRIVATE_KEY_BYTES), holder, protection)
+}
+
+/** Writes a private key and its card into new files. */
+export async function saveOfficeKey(
+  path: string,
+  key: Uint8Array,
+  { office, name }: OfficeHolder,
+  protection?: Protection,
+): Promise<OfficeCard> {
+  const fields = { office, name, publicKey: toHex(publicKeyOf(key)), made: new Date().toISOString() }
+  const card = signCard(fields, [key])
+  await saveKey(path, key, office, protection)
+  await writeNewFile(cardFileOf(path), encodeCard(card), 0o644)
+  return card
+}
+
+/** Returns the path of the card: `clerk.card.json` for `clerk.key`. */
+export function cardFileOf(path: string): string {
+  return `${path.replace(/\.key$/, '')}.card.json`
+}

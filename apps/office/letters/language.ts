@@ -1,0 +1,68 @@
+/** What depends on the language of a letter: the direction of writing, and the format of times. */
+import { calendarTime } from '../../../core/base/index.ts'
+import { OfficeError } from '../error.ts'
+import { LETTER_TEXTS } from './texts.ts'
+
+/** Modern scripts that are written from right to left (ISO 15924). */
+const RIGHT_TO_LEFT = new Set([
+  'Adlm',
+  'Arab',
+  'Hebr',
+  'Mand',
+  'Nkoo',
+  'Rohg',
+  'Samr',
+  'Syrc',
+  'Thaa',
+  'Yezi',
+])
+
+export interface Language {
+  /** BCP 47. */
+  readonly tag: string
+  readonly direction: 'ltr' | 'rtl'
+  /** The default letter in this language, if there is one. */
+  readonly text?: string
+  /** The default letter whose QR code opens a voters' page. */
+  readonly pageText?: string
+  /** The default letter for an exchange. */
+  readonly exchangeText?: string
+}
+
+/** Parses a language tag such as `de`, `fr-CA` or `ar`. */
+export function readLanguage(tag: string): Language {
+  let locale: Intl.Locale
+  try {
+    locale = new Intl.Locale(tag)
+  } catch {
+    throw new OfficeError('usage', `--language: "${tag}" is no language; write one as de, fr-CA or ar`)
+  }
+  const texts = Object.hasOwn(LETTER_TEXTS, locale.language) ? LETTER_TEXTS[locale.language] : undefined
+  return {
+    tag: locale.toString(),
+    direction: RIGHT_TO_LEFT.has(locale.maximize().script ?? '') ? 'rtl' : 'ltr',
+    ...(texts && { text: texts.plain, pageText: texts.withPage, exchangeText: texts.exchange }),
+  }
+}
+
+/**
+ * Returns a function that formats times for readers of the language, with
+ * the day of the week and the time zone.
+ */
+export function timeWriter({ tag }: Language, timeZone?: string): (time: number) => string {
+  try {
+    const format = new Intl.DateTimeFormat(tag, {
+      weekday: 'long',
+      year: 'numeric',
+      month: 'long',
+      day: 'numeric',
+      hour: 'numeric',
+      minute: '2-digit',
+      timeZoneName: 'short',
+      ...(timeZone === undefined ? {} : { timeZone }),
+    })
+    return (time) => format.format(calendarTime(time))
+  } catch {
+    throw new OfficeError('usage', `--time-zone: "${timeZone}" is no time zone; write one as Europe/Athens`)
+  }
+}

@@ -1,0 +1,280 @@
+/**
+ * Prints voters' private credentials as letters. Before it writes a letter, it compares the credential with the public roll, because a credential for another
+ * election could not vote.
+ *
+ * The file is written letter by letter, so memory does not grow with the number of voters. It is as secret as the credentials.
+ */
+import { join } from 'node:path'
+import * as z from 'zod'
+import { refuse, utf8 } from '../../../core/base/index.ts'
+import { type AnyQuestion, exchangeIn } from '../../../core/election/any/index.ts'
+import {
+  credentialSecret,
+  type FlatRoll,
+  isUuid,
+  parseRoll,
+  placeOnRoll,
+  publicCredential,
+} from '../../../core/election/index.ts'
+import { readTime } from '../drafts/draft-file.ts'
+import { OfficeError, orFail, usageError } from '../error.ts'
+import { readAs, readBytesAs, requireFree, writeStacks } from '../files.ts'
+import * as limits from '../limits.ts'
+import type { Desk } from '../prompter.ts'
+import { headingKey } from '../reading/headings.ts'
+import { readStructured } from '../reading/structured.ts'
+import { credentialsIn, type PrivateCredential, readCredentials } from '../voters/credentials-file.ts'
+import { isRollOf } from '../voters/roll-forms.ts'
+import { addressColumns } from './address.ts'
+import { type Field, LATER_FIELDS } from './fields.ts'
+import { type Language, readLanguage, timeWriter } from './language.ts'
+import { LETTERS_END, type LetterContent, letter, lettersHead } from './page.ts'
+import { type Block, hasField, readTemplate, withoutLinesOf } from './template.ts'
+import { readPages } from './voters-page.ts'
+
+export interface LettersOptions {
+  /** The draft, or the output of `election show --json`. */
+  readonly draft: string
+  readonly out: string
+  readonly where?: string
+  /** One or two addresses of the voters' page. The QR codes open the first one. */
+  readonly page?: readonly string[]
+  /** The office that helps voters. */
+  readonly contact?: string
+  readonly template?: string
+  readonly language: string
+  readonly timeZone?: string
+}
+
+/** Letters that are ready to be written. */
+export interface ReadyLetters {
+  readonly content: LetterContent
+  readonly voters: readonly PrivateCredential[]
+  readonly roll: FlatRoll
+}
+
+/** Reads what the letters for the credentials in a directory need. */
+export async function readLetters(
+  directory: string,
+  options: Omit<LettersOptions, 'out'>,
+): Promise<ReadyLetters> {
+  const voters = await readBytesAs(
+    await credentialsIn(directory),
+    limits.CREDENTIALS_BYTES_MAX,
+    readCredentials,
+  )
+  const { acceptedRoll, ...content } = await readContent(options, Object.keys(voters[0]?.columns ?? {}))
+  const rollFile = join(directory, 'roll.json')
+  const roll = await readAs(rollFile, limits.ROLL_BYTES_MAX, (text) => {
+    if (acceptedRoll !== undefined && !isRollOf(text, acceptedRoll))
+      return refuse(
+        'roll-differs',
+        `the election has accepted another roll, so none of these credentials can vote. Print the letters from the directory whose roll.json was published`,
+      )
+    return parseRoll(utf8(text))
+  })
+  return { content, voters, roll }
+}
+
+/** Writes the letters for the credentials in a directory. Returns their number, their files, and what all of them say. */
+export async function writeLetters(
+  directory: string,
+  options: LettersOptions,
+  desk: Desk,
+): Promise<LetterContent & { readonly letters: number; readonly files: readonly string[] }> {
+  const { out } = options
+  await requireFree(out)
+  const ready = await readLetters(directory, options)
+  const { content, voters, roll } = ready
+  const files = await writeStacks(
+    out,
+    { pages: voters.length, most: limits.LETTERS_IN_FILE_MAX },
+    (from, upTo) => lettersOf(ready, { from, upTo }, desk),
+    0o600,
+  )
+  warnOfAddress(content, desk)
+  if (voters.length < roll.voters)
+    desk.warn(`the roll has ${roll.voters} voters, but only ${voters.length} of them got a letter`)
+  return { ...content, letters: voters.length, files }
+}
+
+/** Which default letter: for any place to vote, for a voters' page that its QR code opens, or for an exchange. */
+export type LetterKind = 'plain' | 'page' | 'exchange'
+
+/** The default letter in this language, which a city can change. */
+export function templateIn({ tag, text, pageText, exchangeText }: Language, kind: LetterKind): string {
+  const chosen = { plain: text, page: pageText, exchange: exchangeText }[kind]
+  if (chosen !== undefined) return chosen
+  throw new OfficeError(
+    'template-missing',
+    `psephos has no letter in the language "${tag}"; translate the one that "psephos credentials template" prints, and give it with --template FILE`,
+  )
+}
+
+async function readContent(
+  options: Omit<LettersOptions, 'out'>,
+  columns: readonly string[],
+): Promise<LetterContent & AcceptedRoll> {
+  const language = readLanguage(options.language)
+  const pages = options.page && readPages(options.page)
+  const { opensAt, closesAt, timeZone, isExchange, ...election } = await readElection(options.draft)
+  const template = await templateFor(options, language, columns, isExchange)
+  const writeTime = timeWriter(language, options.timeZone ?? timeZone)
+  const where = textOf(options, 'where') ?? ''
+  const contact = textOf(options, 'contact')
+  requireFields(options, template)
+  const address = addressColumns(columns)
+  const isPlaced = template.some(({ lines }) =>
+    lines.flat().some((part) => 'column' in part && [...(address?.values() ?? [])].includes(part.column)),
+  )
+  return {
+    ...{ language, template, ...election, where },
+    ...{ opens: writeTime(opensAt), closes: writeTime(closesAt) },
+    ...(pages && { pages }),
+    ...(contact !== undefined && { contact }),
+    ...(address && !isPlaced && { address }),
+  }
+}
+
+async function templateFor(
+  options: Omit<LettersOptions, 'out'>,
+  language: Language,
+  columns: readonly string[],
+  isExchange: boolean,
+): Promise<readonly Block[]> {
+  const kind = isExchange ? 'exchange' : options.page === undefined ? 'plain' : 'page'
+  const given = LATER_FIELDS.filter((field) => options[field] !== undefined)
+  const free = columns.filter((column) => !given.some((field) => field === headingKey(column)))
+  const template =
+    options.template === undefined
+      ? orFail(readTemplate(templateIn(language, kind)))
+      : await readAs(options.template, limits.TEMPLATE_BYTES_MAX, (text) => readTemplate(text, free))
+  if (options.contact !== undefined) return template
+  const rest = withoutLinesOf(template, 'contact')
+  if (hasField(rest, 'credential')) return rest
+  throw usageError('the line with {credential} also has {contact}; add --contact, or divide the line')
+}
+
+const LENGTHS_MAX = { where: limits.WHERE_LENGTH_MAX, contact: limits.CONTACT_LENGTH_MAX } as const
+
+function textOf(options: Omit<LettersOptions, 'out'>, name: keyof typeof LENGTHS_MAX): string | undefined {
+  const text = options[name]
+  if (text !== undefined && (text.trim() === '' || text.length > LENGTHS_MAX[name]))
+    throw usageError(`--${name} must have from 1 to ${LENGTHS_MAX[name]} characters`)
+  return text
+}
+
+/** Refuses a letter that does not say where to vote, and options for which the letter has no field. */
+function requireFields(
+  { where, page, contact }: Omit<LettersOptions, 'out'>,
+  template: readonly Block[],
+): void {
+  const has = (field: Field): boolean => hasField(template, field)
+  if (page === undefined && where === undefined && has('where'))
+    throw usageError(
+      "the letter must say where to vote; add it, for example --where https://vote.athens.example, or --page with the address of your voters' page",
+    )
+  if (page === undefined && has('page'))
+    throw usageError(
+      "the letter names your voters' page; add its address, for example --page https://vote.athens.example/",
+    )
+  const advice = 'leave it out, or put the field into a text of your own (--template)'
+  if (page !== undefined && where !== undefined && !has('where'))
+    throw usageError(
+      `the letter names the address of --page, and has no field {where} for --where; ${advice}`,
+    )
+  if (contact !== undefined && !has('contact'))
+    throw usageError(`the letter has no field {contact} for --contact; ${advice}, or add --page`)
+}
+
+/** Warns if only a camera finds the voters' page. */
+function warnOfAddress({ pages, template }: LetterContent, desk: Desk): void {
+  if (pages === undefined || hasField(template, 'page') || hasField(template, 'where')) return
+  const { host } = new URL(pages.link)
+  const texts = template.flatMap(({ lines }) => lines.flat()).map((part) => ('text' in part ? part.text : ''))
+  if (!texts.some((text) => text.toLowerCase().includes(host)))
+    desk.warn(
+      "the text of the letters does not name your voters' page, so people can only scan it; add {page} to the template",
+    )
+}
+
+/** A draft has the uuid in `uuid`; the output of `election show --json` has it in `election`. */
+const ELECTION = z.looseObject({
+  uuid: z.string().optional(),
+  election: z.string().optional(),
+  name: z.string().min(1).max(limits.ELECTION_NAME_LENGTH_MAX),
+  opensAt: z.string(),
+  closesAt: z.string(),
+  timeZone: z.string().optional(),
+  questions: z.array(z.looseObject({})).optional().catch(undefined),
+  roll: z.looseObject({ hash: z.string() }).optional(),
+})
+
+/** The hash of the accepted roll in hex, if the file of the election has it. */
+interface AcceptedRoll {
+  readonly acceptedRoll?: string
+}
+
+async function readElection(path: string): Promise<
+  AcceptedRoll & {
+    readonly uuid: string
+    readonly election: string
+    readonly opensAt: number
+    readonly closesAt: number
+    readonly timeZone?: string
+    readonly isExchange: boolean
+  }
+> {
+  const wrong = (what: string): OfficeError =>
+    new OfficeError(
+      'election-invalid',
+      `${path}: ${what}; draft the election, then use what "psephos election show UUID --json" prints`,
+    )
+  const parsed = ELECTION.safeParse(await readBytesAs(path, limits.DRAFT_BYTES_MAX, readStructured))
+  if (!parsed.success) {
+    const issue = parsed.error.issues[0]
+    throw wrong(`"${issue?.path.join('.')}": ${issue?.message}`)
+  }
+  const { name, ...file } = parsed.data
+  const uuid = file.uuid ?? file.election
+  if (uuid === undefined || !isUuid(uuid)) throw wrong('it has no uuid of an election, or a wrong one')
+  const timeOf = (field: 'opensAt' | 'closesAt'): number => {
+    // "+10m" counts from the time of the drafting, which this file does not have.
+    const time = readTime(field, file[field], Number.NaN, file.timeZone)
+    if (!time.ok || Number.isNaN(time.value)) throw wrong(`"${field}" is not a date with a time`)
+    return time.value
+  }
+  return {
+    uuid,
+    election: name,
+    opensAt: timeOf('opensAt'),
+    closesAt: timeOf('closesAt'),
+    isExchange: exchangeIn((file.questions ?? []) as unknown as readonly AnyQuestion[]) !== undefined,
+    ...(file.timeZone !== undefined && { timeZone: file.timeZone }),
+    ...(file.roll && { acceptedRoll: file.roll.hash }),
+  }
+}
+
+/** Yields a file with some of the letters in pieces, from number `from` (counted from 0) to before `upTo`. Fails at a credential that is not on the roll. */
+export function* lettersOf(
+  { content, voters, roll }: ReadyLetters,
+  { from, upTo }: { readonly from: number; readonly upTo: number },
+  desk: Pick<Desk, 'signal' | 'progress'>,
+): Generator<string> {
+  const signal = desk.signal()
+  const part = upTo - from < voters.length ? `, ${from + 1} to ${upTo} of ${voters.length}` : ''
+  yield lettersHead(content, upTo - from, part)
+  for (let i = from; i < upTo; i++) {
+    const voter = voters[i]!
+    if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request; no letters were written')
+    if (i > 0 && i % limits.LETTERS_PROGRESS_EVERY === 0) desk.progress(`letters: ${i} of ${voters.length}`)
+    const credential = publicCredential(credentialSecret(content.uuid, voter.credential))
+    if (placeOnRoll(roll, credential) === undefined)
+      throw new OfficeError(
+        'credential-not-on-roll',
+        `the credential of voter ${i + 1} is not on the roll of election ${content.uuid}; check that --draft names the draft of the same election. No letters were written`,
+      )
+    yield letter(content, voter)
+  }
+  yield LETTERS_END
+}

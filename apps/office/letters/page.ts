@@ -1,0 +1,205 @@
+/**
+ * Letters as one HTML file, each on a page of its own. The file has no script, no link and no external content, and its content security policy forbids them.
+ * Names are untrusted text and are escaped. On a screen, a notice above the letters warns that they are private; it is not printed.
+ */
+import { encodeQR } from 'qr'
+import { letterLink } from '../../../client/index.ts'
+import { foreign, Html, html, pageHead } from '../html.ts'
+import { BASE_STYLE } from '../report/style.ts'
+import type { PrivateCredential } from '../voters/credentials-file.ts'
+import { type AddressColumns, addressLines } from './address.ts'
+import type { Field } from './fields.ts'
+import type { Language } from './language.ts'
+import type { Block, Part } from './template.ts'
+import type { VotersPages } from './voters-page.ts'
+
+/** A heading and a paragraph in a language of their own. */
+export interface Notice {
+  readonly language: Pick<Language, 'tag' | 'direction'>
+  readonly heading: Html | string
+  readonly text: string
+}
+
+/** What all letters have in common. */
+export interface LetterContent {
+  readonly language: Language
+  readonly template: readonly Block[]
+  readonly election: string
+  readonly uuid: string
+  /** Formatted times. */
+  readonly opens: string
+  readonly closes: string
+  /** Empty if only {@link pages} says where to vote. */
+  readonly where: string
+  readonly pages?: VotersPages
+  readonly contact?: string
+  /** The columns with the voters' addresses, unless the template has them itself. */
+  readonly address?: AddressColumns
+  /** What a screen shows above the letters, for the person who prints them. Default: that the file is private, in English. */
+  readonly notice?: Notice
+  /** Marks the file, which has one letter, as a trial. The QR code is then also a link. */
+  readonly trial?: string
+}
+
+/** Identifies a file of letters. It is within the first {@link LETTERS_HEAD_BYTES} of the file. */
+export const LETTERS_MARK = '<body class="letters">'
+/** More than the head and the style need, even with the longest name that an election may have. */
+export const LETTERS_HEAD_BYTES = 16_384
+
+/** Everything before the first letter. `part` says which of several files it is. */
+export function lettersHead(content: LetterContent, count: number, part = ''): string {
+  const { language, election, pages, trial, notice = englishNotice(election, count, part) } = content
+  const head = pageHead({
+    language: language.tag,
+    direction: language.direction,
+    title: `Letters: ${election}`,
+    style: [STYLE, pages && PAGES_STYLE, trial && TRIAL_STYLE].join(''),
+  })
+  return html`${head}
+${new Html(LETTERS_MARK)}
+<main>
+${trial === undefined ? noticeHtml(notice) : html`<h1 class="trial">${trial}</h1>`}
+`.text
+}
+
+function noticeHtml({ language, heading, text }: Notice): Html {
+  return html`<header lang="${language.tag}" dir="${language.direction}"><h1>${heading}</h1>
+<p>${text}</p></header>`
+}
+
+function englishNotice(election: string, count: number, part: string): Notice {
+  return {
+    language: { tag: 'en', direction: 'ltr' },
+    heading: html`PRIVATE: ${count} letters for ${foreign(election)}${part}`,
+    text: 'Anybody who has this file can vote in place of all these voters. Print it, one page per letter, then delete it. This notice is not printed.',
+  }
+}
+
+/** One letter. */
+export function letter(content: LetterContent, voter: PrivateCredential): string {
+  const line = (parts: readonly Part[]): Html =>
+    html`${parts.map((part) => {
+      if ('text' in part) return own(part.text)
+      return 'column' in part
+        ? foreign(voter.columns?.[part.column] ?? '')
+        : fieldHtml(part.field, content, voter)
+    })}`
+  const blocks = content.template.map(({ kind, lines }) =>
+    kind === 'heading'
+      ? html`<h2>${lines.map(line)}</h2>\n`
+      : html`<p>${lines.map((parts, i) => html`${i > 0 ? new Html('<br>') : undefined}${line(parts)}`)}</p>\n`,
+  )
+  return html`<section>\n${addressHtml(content, voter)}${blocks}</section>\n`.text
+}
+
+function addressHtml(
+  { address, language }: LetterContent,
+  { name, columns = {} }: PrivateCredential,
+): Html | undefined {
+  if (address === undefined) return undefined
+  const lines = addressLines(name, address, columns, language.tag)
+  return html`<address>${lines.map((line, i) => html`${i > 0 ? new Html('<br>') : undefined}${foreign(line)}`)}</address>\n`
+}
+
+/** Everything after the last letter. */
+export const LETTERS_END = '</main>\n</body>\n</html>\n'
+
+function fieldHtml(field: Field, content: LetterContent, { name, credential }: PrivateCredential): Html {
+  switch (field) {
+    case 'voter':
+      return foreign(name)
+    case 'credential':
+      return html`<code class="credential" dir="ltr">${credential}</code>`
+    case 'code': {
+      if (content.pages === undefined) return qrPicture(credential)
+      const link = letterLink(content.pages.link, content.uuid, credential)
+      const picture = qrPicture(link)
+      if (content.trial === undefined) return picture
+      return html`<a href="${link}" target="_blank" rel="noopener" aria-label="${link}">${picture}</a>`
+    }
+    case 'uuid':
+      return html`<code dir="ltr">${content.uuid}</code>`
+    case 'opens':
+    case 'closes':
+      return own(content[field])
+    case 'page':
+      return pagesHtml(content)
+    case 'where':
+      return content.where === '' ? pagesHtml(content) : foreign(content.where)
+    case 'election':
+    case 'contact':
+      return foreign(content[field] ?? '')
+  }
+}
+
+/** The addresses of the voters' page, joined by the language's word for "or". */
+function pagesHtml({ pages, language }: LetterContent): Html {
+  const list = new Intl.ListFormat(language.tag, { type: 'disjunction' })
+  return html`${list
+    .formatToParts(pages?.printed ?? [])
+    .map(({ type, value }) =>
+      type === 'element' ? html`<span class="page" dir="ltr">${value}</span>` : own(value),
+    )}`
+}
+
+const DIRECTION_MARK = /([\u200e\u200f])/
+
+/** Text of the city's own template. It keeps the marks of direction that writers of Arabic or Hebrew set. */
+function own(text: string): Html {
+  return html`${text.split(DIRECTION_MARK).map((part) => (DIRECTION_MARK.test(part) ? new Html(part) : part))}`
+}
+
+/** Draws a QR code that stays readable after a fold or a stain, because a quarter of it may be lost. Each run of dark modules is a rectangle. */
+function qrPicture(text: string): Html {
+  const rows = encodeQR(text, 'raw', { ecc: 'quartile', border: 4 })
+  const runs = rows.flatMap((row, y) =>
+    [
+      ...row
+        .map((isDark) => (isDark ? '#' : ' '))
+        .join('')
+        .matchAll(/#+/g),
+    ].map(({ index, 0: run }) => `M${index} ${y}h${run.length}v1h-${run.length}z`),
+  )
+  return html`<svg viewBox="0 0 ${rows.length} ${rows.length}" aria-hidden="true"><path d="${runs.join('')}"/></svg>`
+}
+
+/**
+ * An address is printed from 55 to 85 mm below the top and 25 mm from the left, where the windows of DIN 680 and BS 4264 show it, also if the letter is written from right
+ * to left. Japanese envelopes have the window near the top.
+ */
+const STYLE = `
+@page { margin: 20mm 22mm }
+${BASE_STYLE}main { max-width: 46rem; margin: 0 auto; padding: 1.25rem }
+header { border: 1.5pt solid #111; padding: 0 1em }
+section { padding: 2rem 0; border-bottom: 1pt dashed #555 }
+h1 { font-size: 13.5pt }
+h2 { font-size: 11.5pt; margin: 1.5em 0 .4em; break-after: avoid }
+h2:first-child, address + h2 { font-size: 17pt; line-height: 1.2; margin-top: 0 }
+h1, h2, p { overflow-wrap: anywhere }
+:lang(ja) { word-break: auto-phrase }
+p { margin: .6em 0 }
+svg { width: 38mm; height: 38mm; vertical-align: middle; shape-rendering: crispEdges }
+address { font-style: normal; margin-bottom: 1.5em }
+code { font: 9.5pt "Liberation Mono", Consolas, monospace }
+.credential { font-size: 15pt; font-weight: bold; white-space: nowrap }
+@media print { main { max-width: none; padding: 0 } header { display: none } section { padding: 0; border: 0 }
+  address { height: 67mm; padding: 35mm 0 0 3mm; margin: 0 } address ~ p { font-size: 9.5pt; line-height: 1.35 }
+  address ~ h2:not(address + h2) { margin: 1.1em 0 .3em } address ~ p svg { width: 32mm; height: 32mm }
+  :lang(ja) address { height: 42mm; padding-top: 0 } [dir=rtl] address { width: 85mm; margin-inline-start: auto }
+  section + section { break-before: page } }
+`
+
+/**
+ * An address that does not fit into the rest of a line begins the next one, so that a line break never seems to be a part of it. A QR code that is alone in its
+ * paragraph has the next ones beside it, up to a heading.
+ */
+const PAGES_STYLE = `.page { display: inline-block; max-width: 100%; font-weight: bold }
+svg:only-child { float: left; margin-inline-end: 2mm }
+[dir=rtl] svg:only-child { float: right }
+h2 { clear: both }
+`
+
+/** The mark is printed, too. */
+const TRIAL_STYLE = `.trial { padding: 2mm 4mm; border: 1.5pt dashed #111; font-size: 15pt; text-align: center }
+a { float: inline-start }
+`

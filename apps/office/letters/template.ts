@@ -1,0 +1,81 @@
+/**
+ * The template of a letter, which a city can write itself. It is plain text with fields in braces, also the columns of the list of voters. A line that begins with `# ` is a heading, an empty line
+ * ends a paragraph, and other line breaks stay. There is no markup, so a template cannot load or run anything.
+ */
+import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { headingKey } from '../reading/headings.ts'
+import { FIELDS, type Field, LATER_FIELDS } from './fields.ts'
+
+/** Text, a field, or a column of the list of voters by its heading. */
+export type Part = { readonly text: string } | { readonly field: Field } | { readonly column: string }
+
+export interface Block {
+  readonly kind: 'heading' | 'paragraph'
+  readonly lines: readonly (readonly Part[])[]
+}
+
+/** Parses a template into blocks. `columns` are the headings of the list of voters. An error names the line. */
+export function readTemplate(
+  text: string,
+  columns: readonly string[] = [],
+): Result<readonly Block[], Refusal<'template-invalid'>> {
+  const blocks: Block[] = []
+  let paragraph: (readonly Part[])[] = []
+  for (const [i, line] of text.split(/\r?\n/).entries()) {
+    const isHeading = /^#\s/.test(line)
+    const parts = partsOf((isHeading ? line.slice(2) : line).trim(), columns)
+    const fault = parts.map((part) => faultOf(part, columns)).find((one) => one !== undefined)
+    if (fault !== undefined) return refuse('template-invalid', `line ${i + 1}: ${fault}`)
+    if (isHeading) blocks.push({ kind: 'heading', lines: [parts] })
+    if (isHeading || parts.length === 0) paragraph = []
+    else {
+      if (paragraph.length === 0) blocks.push({ kind: 'paragraph', lines: paragraph })
+      paragraph.push(parts)
+    }
+  }
+  if (!hasField(blocks, 'credential'))
+    return refuse('template-invalid', 'the field {credential} is missing, and without it nobody can vote')
+  return ok(blocks)
+}
+
+/** Whether the template has this field. */
+export function hasField(blocks: readonly Block[], field: Field): boolean {
+  return blocks.some(({ lines }) => lines.flat().some((part) => 'field' in part && part.field === field))
+}
+
+/** Removes the lines with this field. */
+export function withoutLinesOf(blocks: readonly Block[], field: Field): readonly Block[] {
+  return blocks
+    .map(({ kind, lines }) => ({
+      kind,
+      lines: lines.filter((line) => !line.some((part) => 'field' in part && part.field === field)),
+    }))
+    .filter(({ lines }) => lines.length > 0)
+}
+
+/**
+ * Splits a line into text and fields. An unknown field stays text with its braces, which {@link faultOf} then refuses.
+ */
+function partsOf(line: string, columns: readonly string[]): readonly Part[] {
+  return line
+    .split(/(\{[^{}]+\})/)
+    .filter((text) => text !== '')
+    .map((text) => {
+      if (!text.startsWith('{')) return { text }
+      const name = text.slice(1, -1).trim()
+      const column =
+        columns.find((one) => one === name) ?? columns.find((one) => headingKey(one) === headingKey(name))
+      const isColumn = column !== undefined && LATER_FIELDS.some((field) => field === name)
+      if (Object.hasOwn(FIELDS, name) && !isColumn) return { field: name as Field }
+      return column === undefined ? { text } : { column }
+    })
+}
+
+function faultOf(part: Part, columns: readonly string[]): string | undefined {
+  if (!('text' in part)) return undefined
+  const [wrong] = /[{｛][^}｝]*[}｝]?|[}｝]/.exec(part.text) ?? []
+  const known = [...Object.keys(FIELDS), ...columns].map((name) => `{${name}}`)
+  return wrong === undefined
+    ? undefined
+    : `only fields may have braces; the fields are ${known.join(', ')}; correct "${wrong}"`
+}

@@ -1,0 +1,38 @@
+/** The addresses of the voters' page that letters and lists name (`--page`): the first one is in links and QR codes, and people can type all of them. */
+import { domainToUnicode } from 'node:url'
+import { parsePageAddress } from '../../../client/index.ts'
+import { usageError } from '../error.ts'
+import { PAGE_LENGTH_MAX, PAGES_MAX } from '../limits.ts'
+
+export interface VotersPages {
+  /** The address for {@link letterLink}. */
+  readonly link: string
+  /** The addresses as people read and type them, one for each institution. */
+  readonly printed: readonly string[]
+}
+
+/** Checks what `--page` says. An error gives the reason. */
+export function readPages(given: readonly string[]): VotersPages {
+  const pages = given.map((text) => {
+    const page = parsePageAddress(text)
+    if (!page.ok) throw usageError(`--page: ${page.error.detail}`)
+    if (page.value.length > PAGE_LENGTH_MAX)
+      throw usageError(
+        `--page: "${page.value}" has ${page.value.length} characters; with more than ${PAGE_LENGTH_MAX}, the QR code is hard to scan, and the address is hard to type`,
+      )
+    return page.value
+  })
+  const [link] = pages
+  if (link === undefined || pages.length > PAGES_MAX)
+    throw usageError(`--page: name one address, or ${PAGES_MAX} of two institutions, not ${pages.length}`)
+  return { link, printed: [...new Set(pages.map(printedAddress))] }
+}
+
+/**
+ * Keeps `https://`, because older browsers first try http without it. A path keeps its last `/`, because not every server adds it.
+ */
+function printedAddress(page: string): string {
+  const { protocol, hostname, port, pathname } = new URL(page)
+  const host = `${domainToUnicode(hostname) || hostname}${port === '' ? '' : `:${port}`}`
+  return `${protocol}//${host}${pathname === '/' ? '' : decodeURI(pathname)}`
+}

@@ -1,0 +1,79 @@
+/** Times on the clocks of a time zone, with the rules for summer time that Node.js has (IANA). */
+
+import { calendarTime } from '../../core/base/index.ts'
+import { isoTime } from './text.ts'
+
+export function machineTimeZone(): string {
+  return new Intl.DateTimeFormat().resolvedOptions().timeZone
+}
+
+/** Whether Node.js knows a time zone such as `Europe/Athens`. */
+export function isTimeZone(name: string): boolean {
+  try {
+    // Offsets such as +02:00 are no zones: nobody can tell from them when summer time begins.
+    return (
+      new Intl.DateTimeFormat('en', { timeZone: name }) !== undefined && /^(?:UTC|[A-Z]\w+\/.+)$/i.test(name)
+    )
+  } catch {
+    return false
+  }
+}
+
+/** Writes a time in words: `Sunday 2 May 2027, 08:00 (Europe/Athens)`. */
+export function localTimeText(ms: number, timeZone: string, language = 'en-GB'): string {
+  const date = new Intl.DateTimeFormat(language, {
+    timeZone,
+    weekday: 'long',
+    day: 'numeric',
+    month: 'long',
+    year: 'numeric',
+  })
+  const clock = new Intl.DateTimeFormat(language, {
+    timeZone,
+    hour: '2-digit',
+    minute: '2-digit',
+    hourCycle: 'h23',
+  })
+  return `${date.format(calendarTime(ms))}, ${clock.format(calendarTime(ms))} (${timeZone})`
+}
+
+/** Writes a time on this machine's clocks, for people who sit before it. */
+export function localTime(ms: number): string {
+  return localTimeText(ms, machineTimeZone())
+}
+
+/** Writes a time on this machine's clocks in the same width as others, for tables that name the zone: `2027-05-02 08:00:00`. */
+export function clockTime(ms: number): string {
+  return isoTime(clockAt(calendarTime(ms), machineTimeZone()))
+    .slice(0, 19)
+    .replace('T', ' ')
+}
+
+/** Returns the moments (ms since 1970) at which a zone's clocks show a time, given as if it were UTC: none, one or two around summer time. */
+export function momentsOf(clock: number, timeZone: string): readonly number[] {
+  const offsets = new Set([clock - DAY_MS, clock + DAY_MS].map((ms) => clockAt(ms, timeZone) - ms))
+  return [...offsets]
+    .map((offset) => clock - offset)
+    .filter((ms) => clockAt(ms, timeZone) === clock)
+    .sort((a, b) => a - b)
+}
+
+const DAY_MS = 86_400_000
+
+/** What the clocks show at a moment, as if it were UTC. */
+function clockAt(ms: number, timeZone: string): number {
+  const parts = new Intl.DateTimeFormat('en', {
+    timeZone,
+    hourCycle: 'h23',
+    year: 'numeric',
+    month: 'numeric',
+    day: 'numeric',
+    hour: 'numeric',
+    minute: 'numeric',
+    second: 'numeric',
+  }).formatToParts(ms)
+  const of = (type: string): number => Number(parts.find((part) => part.type === type)?.value)
+  return (
+    Date.UTC(of('year'), of('month') - 1, of('day'), of('hour'), of('minute'), of('second')) + (ms % 1000)
+  )
+}

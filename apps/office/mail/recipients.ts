@@ -1,0 +1,112 @@
+/** The voters of an election as recipients of e-mails. Their addresses stand in the register, which has no secret, so only e-mails with voting codes need the private credentials. */
+import { access } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setImmediate as turn } from 'node:timers/promises'
+import { toHex } from '../../../core/base/index.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { OfficeError } from '../error.ts'
+import { readBytesAs } from '../files.ts'
+import { lastRead } from '../last-read.ts'
+import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
+import { credentialsIn, type Holder, readCredentials, readHolders } from '../voters/credentials-file.ts'
+import type { Person } from '../voters/directory.ts'
+import { addressIn } from './addresses.ts'
+
+export interface Recipient extends Person {
+  /** The public credential in hexadecimal, by which the book of e-mails knows this voter. */
+  readonly voter: string
+  /** Where e-mails go; undefined if the list has no valid address. */
+  readonly address?: string
+}
+
+/** Returns the path of the register in a directory of `credentials generate`. */
+export function registerIn(directory: string): Promise<string> {
+  const workbook = join(directory, 'register.xlsx')
+  return access(workbook).then(
+    () => workbook,
+    () => join(directory, 'register.csv'),
+  )
+}
+
+/** A page asks every second how far a mailing is. */
+const last = lastRead<readonly Recipient[]>()
+
+/** Reads the voters in the register of a directory with credentials, in its order. The list is empty if the register was deleted. `corrected` has newer addresses. */
+export async function readRecipients(
+  directory: string,
+  corrected: ReadonlyMap<string, string> = new Map(),
+): Promise<readonly Recipient[]> {
+  const path = await registerIn(directory)
+  if (!(await exists(path))) {
+    last.forget()
+    return []
+  }
+  // The desk writes this file if its list of voters is newer than the register.
+  const newer = join(directory, 'register-for-mails.csv')
+  const source = (await exists(newer)) ? newer : path
+  const recipients = await last.read([source], () => readRegister(source))
+  if (corrected.size === 0) return recipients
+  return recipients.map((one) => {
+    const address = corrected.get(one.voter)
+    return address === undefined ? one : recipientAt(one, address)
+  })
+}
+
+async function readRegister(path: string): Promise<readonly Recipient[]> {
+  const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
+  return holders.map(({ name, id, email, credential }) =>
+    recipientAt(
+      {
+        ...{ name, voter: credential.toLowerCase() },
+        ...(id !== undefined && { id }),
+        ...(email !== undefined && { email }),
+      },
+      email ?? '',
+    ),
+  )
+}
+
+/** The voter with the address in a cell, if it is valid. */
+function recipientAt({ address: _, ...voter }: Recipient, cell: string): Recipient {
+  const address = addressIn(cell)
+  return address === undefined ? voter : { ...voter, address }
+}
+
+/** Finds the private credentials of voters. */
+export class Codes {
+  readonly #uuid: string
+  readonly #holders: readonly Holder[]
+  readonly #found = new Map<string, string>()
+  #next = 0
+
+  private constructor(uuid: string, holders: readonly Holder[]) {
+    this.#uuid = uuid
+    this.#holders = holders
+  }
+
+  static async open(uuid: string, directory: string): Promise<Codes> {
+    return new Codes(
+      uuid,
+      await readBytesAs(await credentialsIn(directory), CREDENTIALS_BYTES_MAX, readCredentials),
+    )
+  }
+
+  /**
+   * Returns the private credential that belongs to a public one. Public credentials are derived one by one, and both files usually have the same order, so that
+   * each search ends at the next line.
+   */
+  async of({ voter }: Pick<Recipient, 'voter'>): Promise<string> {
+    while (!this.#found.has(voter) && this.#next < this.#holders.length) {
+      const { credential } = this.#holders[this.#next++]!
+      this.#found.set(toHex(publicCredential(credentialSecret(this.#uuid, credential))), credential)
+      await turn()
+    }
+    const code = this.#found.get(voter)
+    if (code !== undefined) return code
+    throw new OfficeError(
+      'credentials-invalid',
+      'the list of credentials and the register belong to different elections, or one of them was changed: restore both from a backup',
+    )
+  }
+}

@@ -1,0 +1,66 @@
+/** The keys of administrators and registrars, and connections with the certified party that a key belongs to. */
+
+import type { CertifiedGenesis } from '../../client/index.ts'
+import { toHex } from '../../core/base/index.ts'
+import { publicKeyOf } from '../../core/crypto/index.ts'
+import type { Party } from '../../core/ledger/index.ts'
+import { loadKey } from '../../node/keys/keys.ts'
+import { OfficeError, orFail } from './error.ts'
+import { type Connection, type NetworkOptions, withNetwork } from './network.ts'
+import type { Desk } from './prompter.ts'
+
+export interface OfficeOptions extends NetworkOptions {
+  readonly key: string
+  /** Seconds to wait until a transaction is final. */
+  readonly timeout: number
+}
+
+export interface Pen {
+  readonly publicKey: Uint8Array
+  readonly privateKey: Uint8Array
+}
+
+type SigningOffice = 'administrator' | 'registrar'
+
+/** Runs `use` with the key that the options name. Former registrars are accepted, because an election keeps those of its draft; former administrators are not. */
+export async function withOffice<T>(
+  office: SigningOffice,
+  options: OfficeOptions,
+  desk: Desk,
+  use: (connection: Connection, pen: Pen, genesis: CertifiedGenesis) => Promise<T>,
+): Promise<T> {
+  // Open the key first, so that a wrong passphrase shows before a peer is asked.
+  const privateKey = await loadKey(options.key, office, desk.passphrase(options.key))
+  return withNetwork(options, desk, async (connection) => {
+    const genesis = orFail(await connection.client.genesis())
+    const parties = office === 'registrar' ? genesis.everyone(office) : genesis.next.administrators
+    const { publicKey } = holderOf(privateKey, options.key, parties, office)
+    return use(connection, { publicKey, privateKey }, genesis)
+  })
+}
+
+/** Loads an unencrypted private key and finds the party that it belongs to. */
+export async function loadPartyKey(
+  path: string,
+  parties: readonly Party[],
+  office: SigningOffice,
+): Promise<{ readonly party: Party; readonly privateKey: Uint8Array }> {
+  const privateKey = await loadKey(path, office)
+  return { party: holderOf(privateKey, path, parties, office), privateKey }
+}
+
+/** Finds the party that a private key belongs to; `path` is the key's file, for the error. */
+function holderOf(
+  privateKey: Uint8Array,
+  path: string,
+  parties: readonly Party[],
+  office: SigningOffice,
+): Party {
+  const publicKey = toHex(publicKeyOf(privateKey))
+  const party = parties.find((candidate) => toHex(candidate.publicKey) === publicKey)
+  if (party !== undefined) return party
+  throw new OfficeError(
+    `unknown-${office}`,
+    `the key in ${path} belongs to no ${office} of this network; its public key is ${publicKey}`,
+  )
+}

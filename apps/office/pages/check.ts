@@ -1,0 +1,150 @@
+/** Compares the pages that web servers send with those of this release. The settings of a site may differ, and the headers that follow from them. */
+
+import { parsePageAddress } from '../../../client/index.ts'
+import { equalBytes, fromJson, toHex } from '../../../core/base/index.ts'
+import { networkIdOf } from '../../../core/ledger/index.ts'
+import { GENESIS_FILE, parseSite, SITE_FILE, type Site, type SiteFile } from '../../../node/web/index.ts'
+import { OfficeError, orFail } from '../error.ts'
+import { GENESIS_BYTES_MAX, PAGE_FILES_AT_ONCE, SITE_BYTES_MAX, SITES_IN_TURN_MAX } from '../limits.ts'
+import { type Difference, differencesOf, type FileFault } from './differences.ts'
+import { type Answer, fetchPageFile } from './fetch.ts'
+import { headerFaults } from './headers.ts'
+import { MANIFEST_FILE, ownRelease, releasedFiles, releaseIn } from './release.ts'
+
+/** What a server's pages are like. */
+export interface ServerReport {
+  readonly address: string
+  /** Why there is no answer. Then nothing else is known. */
+  readonly unreachable?: string
+  /** The release that the server names. */
+  readonly release?: string
+  /** The settings, which are not compared with anything. */
+  readonly site?: Site
+  readonly differences: readonly Difference[]
+}
+
+/** Returns the address of a site as {@link checkServer} wants it. `https://` may be missing. */
+export function serverAddress(typed: string): string {
+  const page = typed.trim().replace(/(?:index|results)\.html$/, '')
+  return orFail(parsePageAddress(/^\w+:\/\//.test(page) ? page : `https://${page}`))
+}
+
+/** Fetches all files of a site and compares them. Calls `onFile` after each one. */
+export async function checkServer(
+  address: string,
+  signal: AbortSignal,
+  onFile: (done: number, all: number) => void,
+): Promise<ServerReport> {
+  try {
+    const { base, differences } = await findPages(address, signal)
+    if (base === undefined) return { address, differences }
+    return { address, ...(await compare(base, differences, signal, onFile)) }
+  } catch (error) {
+    if (!(error instanceof OfficeError && error.code === 'site-unreachable')) throw error
+    return { address, unreachable: error.message, differences: [] }
+  }
+}
+
+/** Follows redirects from the address to the pages. A server that sends visitors to another site differs from one that has the pages. */
+async function findPages(
+  address: string,
+  signal: AbortSignal,
+): Promise<{ readonly base?: URL; readonly differences: readonly Difference[] }> {
+  const differences: Difference[] = []
+  let from = new URL(address)
+  for (let sites = 0; sites < SITES_IN_TURN_MAX; sites++) {
+    const { url, elsewhere } = await fetchPageFile(from, SITE_BYTES_MAX, signal)
+    if (elsewhere === undefined) return { base: new URL('./', url), differences }
+    const isSafe = parsePageAddress(elsewhere.origin).ok
+    const text = `${from.host} sends visitors to ${elsewhere.href}, and the voting codes of their letters with them${isSafe ? '' : '; that address has no TLS'}`
+    differences.push({ what: 'redirect', files: [], text })
+    if (!isSafe) break
+    from = elsewhere
+  }
+  return { differences }
+}
+
+async function compare(
+  base: URL,
+  before: readonly Difference[],
+  signal: AbortSignal,
+  onFile: (done: number, all: number) => void,
+): Promise<Omit<ServerReport, 'address'>> {
+  const contentOf = async (name: string, bytesMax: number): Promise<Uint8Array | undefined> => {
+    const { status, content } = await fetchPageFile(new URL(name, base), bytesMax, signal)
+    return status === 200 ? content : undefined
+  }
+  const [siteJson, genesis, manifest] = await Promise.all([
+    contentOf(SITE_FILE, SITE_BYTES_MAX),
+    contentOf(GENESIS_FILE, GENESIS_BYTES_MAX),
+    contentOf(MANIFEST_FILE, SITE_BYTES_MAX),
+  ])
+  const site = siteJson && parseSite(fromJson(siteJson))
+  if (site === undefined || genesis === undefined) {
+    const name = site === undefined ? SITE_FILE : GENESIS_FILE
+    const text = `there are no pages of psephos, or their file ${name} is missing or damaged`
+    return { differences: [...before, { what: 'settings', files: [name], text }] }
+  }
+  const files = await releasedFiles({ site, genesis, address: base.href })
+  const faults = await compareFiles([...files.values()], base, signal, onFile)
+  const differences = [...before, ...settingsFaults(site, genesis), ...differencesOf(faults)]
+  const [release, own] = [releaseIn(manifest), await ownRelease()]
+  const isOther = manifest !== undefined && release !== own
+  return {
+    ...(release !== undefined && { release }),
+    site,
+    differences: isOther ? [otherRelease(release, own), ...differences] : differences,
+  }
+}
+
+function otherRelease(release: string | undefined, own: string): Difference {
+  const text =
+    release === undefined
+      ? `these are the pages of an earlier release than ${own}, which does not say its name`
+      : `these are the pages of release ${release}, and this is ${own}. Compare them with psephos ${release}`
+  return { what: 'release', files: [MANIFEST_FILE], text }
+}
+
+function settingsFaults(site: Site, genesis: Uint8Array): readonly Difference[] {
+  if (toHex(networkIdOf(genesis)) === site.network) return []
+  const text = `${GENESIS_FILE} is of another network than ${SITE_FILE}, so the pages refuse it`
+  return [{ what: 'settings', files: [SITE_FILE, GENESIS_FILE], text }]
+}
+
+/** Fetches and compares the files, some at once. */
+async function compareFiles(
+  files: readonly SiteFile[],
+  base: URL,
+  signal: AbortSignal,
+  onFile: (done: number, all: number) => void,
+): Promise<readonly FileFault[]> {
+  const faults: FileFault[] = []
+  const waiting = files.values()
+  const stop = new AbortController()
+  const either = AbortSignal.any([signal, stop.signal])
+  const work = async (): Promise<void> => {
+    for (const file of waiting) {
+      // People open the folder, not the file.
+      const url = new URL(file.name === 'index.html' ? './' : file.name, base)
+      faults.push(compareFile(file, await fetchPageFile(url, file.content.length, either)))
+      onFile(faults.length, files.length)
+    }
+  }
+  // If the server stops answering, the other files do not wait for it, too.
+  await Promise.all(Array.from({ length: PAGE_FILES_AT_ONCE }, work)).finally(() => stop.abort())
+  return faults.sort((a, b) => (a.name < b.name ? -1 : 1))
+}
+
+function compareFile({ name, content, headers }: SiteFile, answer: Answer): FileFault {
+  if (answer.status !== 200) return { name, is: 'missing', headers: [] }
+  const isSame = answer.content !== undefined && equalBytes(answer.content, content)
+  return { name, is: isSame ? 'same' : 'other', headers: headerFaults(headers, answer.headers) }
+}
+
+/** Returns how the settings of several servers contradict each other. The id of a network is the hash of its genesis file, so that file is the same, too. */
+export function contradictions(reports: readonly ServerReport[]): readonly string[] {
+  const known = reports.flatMap(({ address, site }) => (site === undefined ? [] : [{ address, site }]))
+  if (new Set(known.map(({ site }) => site.network)).size < 2) return []
+  const networks = known.map(({ address, site }) => `${address} has ${site.network}`)
+  return [`the servers are of different networks: ${networks.join('; ')}`]
+}

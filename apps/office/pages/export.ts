@@ -1,0 +1,181 @@
+/** Writes the web pages of a network into a directory, from which any web server can serve them. */
+import { mkdir, readdir, readFile, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { equalBytes, listText, toHex, utf8 } from '../../../core/base/index.ts'
+import { genesisPath, readHome, requireGenesis } from '../../../node/home/home.ts'
+import { PAGES_SETTINGS, type PagesSettings, pagesFaults, type Site } from '../../../node/web/index.ts'
+import { OfficeError, usageError } from '../error.ts'
+import { readInput, replaceFile, unwritable } from '../files.ts'
+import { GENESIS_BYTES_MAX } from '../limits.ts'
+import type { Desk } from '../prompter.ts'
+import { MANIFEST_FILE, releasedFiles } from './release.ts'
+import { MARK, serverFiles } from './server-files.ts'
+
+/** What is known of the site. Each option replaces what the home says. */
+export interface ExportOptions {
+  /** A home whose setting `pages` names the nodes and the office. */
+  readonly home?: string
+  readonly genesis?: string
+  /** Web addresses of the nodes that the pages ask. */
+  readonly host?: readonly string[]
+  /** Where people will open the pages. */
+  readonly address?: string
+  readonly office?: string
+  readonly telephone?: string
+  readonly email?: string
+  /** Web addresses of enrolment desks. */
+  readonly enrolment?: readonly string[]
+}
+
+/** What an export did, or would do. */
+export interface Exported {
+  readonly done: boolean
+  readonly site: Site
+  /** Names of files that were missing, that had another content, and that already had this one. */
+  readonly created: readonly string[]
+  readonly replaced: readonly string[]
+  readonly unchanged: readonly string[]
+  /** Other files in the directory, which stay. */
+  readonly others: readonly string[]
+}
+
+/** Writes the pages. Asks before it replaces anything, and deletes nothing. */
+export async function exportPages(
+  directory: string,
+  options: ExportOptions,
+  desk: Pick<Desk, 'agrees' | 'warn'>,
+): Promise<Exported> {
+  const { site, genesis } = await siteOf(options)
+  const files = await releasedFiles({ site, genesis, address: options.address })
+  const path = options.address === undefined ? '/' : new URL(options.address).pathname.replace(/\/*$/, '/')
+  const present = await namesIn(directory)
+  const contents = new Map([...files].map(([name, { content }]) => [name, content]))
+  for (const [name, text] of serverFiles(files, path)) {
+    const isForeign = present.has(name) && !(await isOwn(join(directory, name)))
+    if (isForeign)
+      desk.warn(
+        `${join(directory, name)} is not from psephos and stays: add what is in ${name}.psephos to it`,
+      )
+    contents.set(isForeign ? `${name}.psephos` : name, utf8(text))
+  }
+
+  const names = [...contents.keys()]
+  const found = names.filter((name) => present.has(name))
+  const replaced: string[] = []
+  for (const name of found)
+    if (!(await hasContent(join(directory, name), contents.get(name)!))) replaced.push(name)
+  const plan = {
+    site,
+    created: names.filter((name) => !present.has(name)),
+    replaced,
+    unchanged: found.filter((name) => !replaced.includes(name)),
+    others: [...present].filter((name) => !contents.has(name)),
+  }
+  if (plan.replaced.length > 0 && !(await desk.agrees(preview(directory, plan.replaced, present))))
+    return { ...plan, done: false }
+  await mkdir(directory, { recursive: true }).catch(unwritable(directory))
+  // The pages come last, so that a page never names a file that is still missing.
+  const isPage = (name: string): number => Number(name.endsWith('.html'))
+  for (const name of [...plan.created, ...plan.replaced].sort((a, b) => isPage(a) - isPage(b)))
+    await replaceFile(join(directory, name), contents.get(name)!)
+  return { ...plan, done: true }
+}
+
+function preview(directory: string, replaced: readonly string[], present: ReadonlySet<string>): string {
+  const what = present.has(MANIFEST_FILE)
+    ? 'from an earlier export'
+    : 'not from psephos, because it has no pages there yet'
+  return `These files in ${directory} are ${what}, and will be replaced:\n${replaced.map((name) => `  ${name}`).join('\n')}`
+}
+
+/** Returns the names in a directory; none if it does not exist. */
+async function namesIn(directory: string): Promise<ReadonlySet<string>> {
+  const names = await readdir(directory).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT') return []
+    throw new OfficeError('file-unreadable', `${directory} is not a directory that can be read`, error)
+  })
+  return new Set(names.sort())
+}
+
+/** Whether an earlier export wrote this file. */
+async function isOwn(path: string): Promise<boolean> {
+  return (await readFile(path, 'utf8').catch(() => '')).startsWith(MARK)
+}
+
+async function hasContent(path: string, content: Uint8Array): Promise<boolean> {
+  const { size } = await stat(path)
+  return size === content.length && equalBytes(await readFile(path), content)
+}
+
+async function siteOf(
+  options: ExportOptions,
+): Promise<{ readonly site: Site; readonly genesis: Uint8Array }> {
+  const { home, genesis: file, address } = options
+  if ((home === undefined) === (file === undefined))
+    throw usageError('name the network: --home DIR, or --genesis FILE with --host ADDRESS')
+  const own = home === undefined ? undefined : (await readHome(home)).settings.pages
+  const genesis = await readInput(file ?? genesisPath(home ?? ''), GENESIS_BYTES_MAX)
+  const { networkId } = requireGenesis(genesis, file)
+  const ownHosts = [...(own?.address === undefined ? [] : [own.address]), ...(own?.hosts ?? [])]
+  const given = {
+    listen: '127.0.0.1:0',
+    address,
+    hosts: options.host ?? ownHosts,
+    office: officeOf(options, own?.office),
+    enrolment: options.enrolment ?? own?.enrolment,
+  }
+  const { hosts = [], office, enrolment } = checked(given)
+  if (hosts.length === 0)
+    throw usageError(
+      'the pages need nodes to ask: name the web addresses of some with --host, best of several institutions',
+    )
+  const site = {
+    network: toHex(networkId),
+    hosts,
+    ...(office && { office }),
+    ...(enrolment && { enrolment }),
+  }
+  return { site, genesis }
+}
+
+function officeOf(
+  { office, telephone, email }: ExportOptions,
+  own: PagesSettings['office'],
+): PagesSettings['office'] {
+  const name = office ?? own?.name
+  if (name === undefined && (telephone ?? email) !== undefined)
+    throw usageError('name the office that voters reach there: --office NAME')
+  // Another office has another telephone number.
+  const rest = office === undefined || office === own?.name ? own : undefined
+  return name === undefined
+    ? undefined
+    : { name, telephone: telephone ?? rest?.telephone, email: email ?? rest?.email }
+}
+
+/** The options that give a setting. */
+const OPTIONS: Readonly<Record<string, string>> = {
+  address: '--address',
+  hosts: '--host',
+  enrolment: '--enrolment',
+  office: '--office',
+  'office.telephone': '--telephone',
+  'office.email': '--email',
+}
+
+/** Checks the options with the rules of the setting `pages`. */
+function checked(settings: PagesSettings): PagesSettings {
+  const parsed = PAGES_SETTINGS.safeParse(settings)
+  const faults: readonly (readonly [readonly PropertyKey[], string])[] = parsed.success
+    ? [...pagesFaults(parsed.data)]
+    : parsed.error.issues.map(({ path, message }) => [path, message])
+  if (parsed.success && faults.length === 0) return parsed.data
+  const texts = faults.map(([path, reason]) => {
+    const names = path.filter((step) => typeof step === 'string').join('.')
+    const value = path.reduce<unknown>(
+      (from, step) => (from as Record<PropertyKey, unknown>)?.[step],
+      settings,
+    )
+    return `${OPTIONS[names] ?? names} ${String(value)}: ${reason}`
+  })
+  throw usageError(listText(texts))
+}

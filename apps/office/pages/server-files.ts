@@ -1,0 +1,79 @@
+/**
+ * The headers of an exported site, written for the web servers that many institutions have: a `.htaccess` for Apache, a `_headers` file as Netlify and Cloudflare
+ * Pages read it, and lines for the configuration of nginx.
+ */
+import type { SiteFile } from '../../../node/web/index.ts'
+
+/** Begins each of these files, so that a later export knows which it may replace. */
+export const MARK = '# Written by psephos pages export.'
+
+/** Names of headers that differ between files, or that servers add by themselves. */
+const OF_FILES: readonly string[] = ['content-type', 'cache-control']
+/** The names of files that never change, because a hash of the content is in the name. */
+const HASHED = '-[A-Z0-9]{8}\\.\\w+$'
+const COMPRESSED = 'text/css text/javascript application/javascript application/json image/svg+xml'
+
+/** Returns the files by name. `path` is where the site begins on its host, such as `/vote/`. */
+export function serverFiles(files: ReadonlyMap<string, SiteFile>, path: string): ReadonlyMap<string, string> {
+  const all = [...files.values()]
+  const common = Object.entries(all[0]?.headers ?? {}).filter(([name]) => !OF_FILES.includes(name))
+  const cachingOf = (isHashed: boolean): string =>
+    all.find(({ name }) => new RegExp(HASHED).test(name) === isHashed)?.headers['cache-control'] ?? 'no-cache'
+  const [long, short] = [cachingOf(true), cachingOf(false)]
+  return new Map([
+    ['.htaccess', apache(common, long, short)],
+    ['_headers', headersFile(all, common, path)],
+    ['nginx.conf', nginx(common, long, short)],
+  ])
+}
+
+type HeaderList = readonly (readonly [name: string, value: string])[]
+
+function apache(common: HeaderList, long: string, short: string): string {
+  return `${MARK}
+# Apache reads this file if its configuration has "AllowOverride All" for this folder. It needs mod_headers.
+${common.map(([name, value]) => `Header always set ${name} "${value}"`).join('\n')}
+Header set cache-control "${short}"
+<FilesMatch "${HASHED}">
+  Header set cache-control "${long}"
+</FilesMatch>
+AddCharset utf-8 .html .js .css .json .svg
+<IfModule mod_deflate.c>
+  AddOutputFilterByType DEFLATE text/html ${COMPRESSED}
+</IfModule>
+`
+}
+
+/** Each file has one rule of its own for caching, because hosts join the values of several rules. */
+function headersFile(all: readonly SiteFile[], common: HeaderList, path: string): string {
+  const places = all.flatMap(({ name, headers }) => {
+    const caching = `  cache-control: ${headers['cache-control']}`
+    return name === 'index.html' ? [path, caching, `${path}${name}`, caching] : [`${path}${name}`, caching]
+  })
+  return `${MARK}
+# Netlify and Cloudflare Pages read this file if it is in the top folder of the whole site.
+${path}*
+${common.map(([name, value]) => `  ${name}: ${value}`).join('\n')}
+${places.join('\n')}
+`
+}
+
+/** A location with headers of its own does not take over the outer ones, so all are repeated. */
+function nginx(common: HeaderList, long: string, short: string): string {
+  const lines = (caching: string, indent = ''): string =>
+    [...common, ['cache-control', caching] as const]
+      .map(([name, value]) => `${indent}add_header ${name} "${value}" always;`)
+      .join('\n')
+  return `${MARK}
+# nginx: include this file in the "server" or "location" block of the pages.
+${lines(short)}
+location ~ "${HASHED}" {
+${lines(long, '  ')}
+}
+charset utf-8;
+charset_types ${COMPRESSED};
+gzip on;
+gzip_vary on;
+gzip_types ${COMPRESSED};
+`
+}

@@ -1,0 +1,36 @@
+/** The desk at which clerks, registrars and auditors work: a terminal, or a page. */
+import type { AskPassphrase } from '../../node/keys/keys.ts'
+import { PROGRESS_INTERVAL_MS } from '../../node/limits.ts'
+
+export interface Desk {
+  /** Says how far the work is. `share` is the part that is done, from 0 to 1, if it is known. */
+  progress(line: string, share?: number): void
+  warn(line: string): void
+  /** Shows what is about to be done and cannot be undone, and returns whether the person agrees. */
+  agrees(what: string): Promise<boolean>
+  /** Shows what was understood of a file, and asks a person, if there is one, whether it is right. Returns false if the person says no. */
+  confirms(understood: readonly string[]): Promise<boolean>
+  /** Returns a function that asks for the passphrase of keys; `of` names them, such as `the keys in ./home`. */
+  passphrase(of: string): AskPassphrase
+  /** Returns a signal that is aborted when the person stops the work. */
+  signal(): AbortSignal
+}
+
+/** Returns a function that shows a line of progress from time to time, and nothing if the work is quick. */
+export function slowProgress(desk: Pick<Desk, 'progress'>): (line: () => string, share?: number) => void {
+  let toldAt = performance.now()
+  return (line, share) => {
+    if (performance.now() - toldAt < PROGRESS_INTERVAL_MS) return
+    toldAt = performance.now()
+    desk.progress(line(), share)
+  }
+}
+
+/** Returns a desk for a part of some work, which begins and ends at these shares of the whole. */
+export function partOf(desk: Desk, from: number, to: number): Desk {
+  return {
+    ...desk,
+    progress: (line, share) =>
+      desk.progress(line, share === undefined ? undefined : from + share * (to - from)),
+  }
+}

@@ -1,0 +1,135 @@
+/**
+ * Reads CSV (RFC 4180) and its relatives: separated by commas, semicolons, tabs or bars, with any line end, and with the line `sep=;` of some programs. The separator
+ * is the one that makes a heading, or else columns.
+ */
+import { ok, plainCell, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { CELL_LENGTH_MAX, COLUMNS_MAX, ROWS_MAX } from '../limits.ts'
+import { isHeading } from './headings.ts'
+import { QuotedLines } from './quoted-lines.ts'
+import type { Row } from './table.ts'
+
+const SEPARATORS = ['\t', ';', ',', '|'] as const
+type Separator = (typeof SEPARATORS)[number]
+
+/** Lines that show what separates the columns. */
+const SAMPLE_LINES = 60
+
+/** Reads the rows that have a cell with text. An error names the line. */
+export function readDelimited(text: string): Result<readonly Row[], Refusal<'csv-malformed'>> {
+  const [marked, given] = /^sep=([\t;,|])\r?\n/i.exec(text) ?? []
+  if (marked !== undefined) {
+    const rows = split(text.slice(marked.length), given as Separator)
+    return rows.ok ? ok(rows.value.map((row) => ({ ...row, number: row.number + 1 }))) : rows
+  }
+  return split(text, separatorOf(text))
+}
+
+function separatorOf(text: string): Separator | undefined {
+  const present = SEPARATORS.filter((separator) => text.includes(separator))
+  const readings = present.flatMap((separator) => {
+    const rows = split(text, separator, SAMPLE_LINES)
+    return rows.ok ? [{ separator, rows: rows.value }] : []
+  })
+  // If nothing can be read, the error is that of a separator.
+  if (readings.length === 0) return present[0]
+  // The first heading decides, because a name further down can look like a heading with another separator.
+  const [headed] = readings
+    .flatMap(({ separator, rows }) => {
+      const heading = rows.find(isWideHeading)
+      return heading === undefined ? [] : [{ separator, line: heading.number, width: heading.cells.length }]
+    })
+    .sort((a, b) => a.line - b.line || b.width - a.width)
+  if (headed !== undefined) return headed.separator
+  // Spreadsheet programs write a separator after the only column if a cell beside it once had a text.
+  const [start = ''] = /^.*\S/m.exec(text) ?? []
+  const atEnd = readings.find(
+    ({ separator, rows }) => start.endsWith(separator) && rows.every(({ cells }) => cells.length === 1),
+  )
+  if (atEnd !== undefined) return atEnd.separator
+  // A heading of one cell, or none. Names have commas, but no tabs or semicolons.
+  const columns = readings.filter(({ separator, rows }) => {
+    const wide = rows.filter(({ cells }) => cells.length > 1)
+    return wide.length > 0 && !(separator === ',' && wide.every(isNameWithComma))
+  })
+  return columns[0]?.separator
+}
+
+function isWideHeading({ cells }: Row): boolean {
+  return cells.length > 1 && isHeading(cells)
+}
+
+/** Whether a line with one comma is a name such as "Weiß, Jörg", which German spreadsheets write without quotation marks. */
+function isNameWithComma({ cells: [last = '', first = '', ...more] }: Row): boolean {
+  return more.length === 0 && /^[^\d@]+$/.test(last) && /^[^\d@]+$/.test(first)
+}
+
+/** Splits a text into rows. Without a separator each line is a cell, but quotation marks still count. */
+function split(
+  text: string,
+  separator: Separator | undefined,
+  linesMax = Number.POSITIVE_INFINITY,
+): Result<readonly Row[], Refusal<'csv-malformed'>> {
+  const rows: Row[] = []
+  let cells: string[] = []
+  let line = 1
+  let startedOn = 1
+  let at = 0
+  const isSample = linesMax === SAMPLE_LINES
+  // A fault below a heading must not make the reader choose another separator, with which it sees no fault.
+  const fail = (detail: string): ReturnType<typeof split> =>
+    isSample && rows.some(isWideHeading) ? ok(rows) : refuse('csv-malformed', detail)
+  const quoted = new QuotedLines(separator)
+  while (at < text.length && line <= linesMax) {
+    if (cells.length === 0) startedOn = line
+    let cell: string
+    const start = at
+    while (text[at] === ' ') at++
+    if (text[at] === '"') {
+      const end = closingQuote(text, at + 1)
+      if (end === -1) return fail(`line ${line}: a quotation mark opens a cell and is never closed`)
+      cell = text.slice(at + 1, end).replaceAll('""', '"')
+      at = end + 1
+      // Names such as "Mimi" Rot have quotation marks of their own.
+      const rest = endOfCell(text, at, separator)
+      const hasRest = text.slice(at, rest).trim() !== ''
+      if (cell.length <= CELL_LENGTH_MAX) line += quoted.addCell(cell, line, hasRest)
+      if (hasRest) cell = text.slice(start, rest)
+      at = rest
+    } else {
+      at = endOfCell(text, at, separator)
+      cell = text.slice(start, at)
+    }
+    if (cell.length > CELL_LENGTH_MAX)
+      return fail(`line ${startedOn}: a cell has more than ${CELL_LENGTH_MAX} characters`)
+    if (cells.length >= COLUMNS_MAX) return fail(`line ${startedOn}: more than ${COLUMNS_MAX} columns`)
+    cells.push(plainCell(cell.trim()))
+    if (text[at] === separator && separator !== undefined) {
+      at++
+      // A separator at the very end begins one more cell, which is empty.
+      if (at < text.length) continue
+    }
+    if (cells.length > 1 || cells[0] !== '') quoted.addRow(cells.length)
+    while (cells.at(-1) === '') cells.pop()
+    // A copy is as small as possible; arrays that grow reserve more than short rows need.
+    if (cells.length > 0) rows.push({ number: startedOn, cells: cells.slice() })
+    if (rows.length > ROWS_MAX) return refuse('csv-malformed', `there are more than ${ROWS_MAX} lines`)
+    cells = []
+    if (text[at] === '\r' && text[at + 1] === '\n') at++
+    at++
+    line++
+  }
+  const fault = isSample ? undefined : quoted.fault()
+  return fault === undefined ? ok(rows) : refuse('csv-malformed', fault)
+}
+
+function closingQuote(text: string, from: number): number {
+  let at = text.indexOf('"', from)
+  while (at !== -1 && text[at + 1] === '"') at = text.indexOf('"', at + 2)
+  return at
+}
+
+function endOfCell(text: string, from: number, separator: Separator | undefined): number {
+  let at = from
+  while (at < text.length && text[at] !== separator && text[at] !== '\n' && text[at] !== '\r') at++
+  return at
+}

@@ -1,0 +1,44 @@
+/**
+ * The one reader of lists that people bring: workbooks (.xlsx, .ods), CSV with any separator, tab-separated and pasted cells, in any usual encoding. It says what it
+ * understood, and refuses what it would have to guess.
+ */
+import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { readDelimited } from './delimited.ts'
+import type { Sheet } from './table.ts'
+import { foreignKind, readTextBytes } from './text.ts'
+import { isZip, readWorkbook } from './workbook.ts'
+
+export interface ReadOptions {
+  /** The encoding of a text file, if its letters do not show it. */
+  readonly encoding?: string
+  /** The sheet of a workbook; it may be hidden. */
+  readonly sheet?: string
+}
+
+export interface List {
+  /** The sheets that have text; one without a name for text files. */
+  readonly sheets: readonly Sheet[]
+  /** The encoding of a text file that is not UTF-8. */
+  readonly encoding?: string
+}
+
+export type ListRefusal = Refusal<'file-unreadable' | 'file-too-large' | 'csv-malformed'>
+
+/** Reads the cells of a file. An error says how to save the file instead. */
+export function readList(bytes: Uint8Array, { encoding }: ReadOptions = {}): Result<List, ListRefusal> {
+  if (isZip(bytes)) {
+    const sheets = readWorkbook(bytes)
+    return sheets.ok ? ok({ sheets: sheets.value }) : sheets
+  }
+  const foreign = foreignKind(bytes)
+  if (foreign !== undefined)
+    return refuse('file-unreadable', `this is ${foreign}; open it, and save the list as .xlsx or "CSV UTF-8"`)
+  const text = readTextBytes(bytes, encoding)
+  if (!text.ok) return text
+  const rows = readDelimited(text.value.text)
+  if (!rows.ok) return rows
+  return ok({
+    sheets: rows.value.length === 0 ? [] : [{ rows: rows.value }],
+    ...(text.value.encoding !== 'utf-8' && { encoding: text.value.encoding }),
+  })
+}

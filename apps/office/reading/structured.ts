@@ -1,0 +1,69 @@
+/** Reads files with fields that people write: YAML 1.2 or JSON, with the quotation marks that word processors put in. */
+import { isNode, isScalar, type Scalar, visit } from 'yaml'
+import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { parseYaml } from '../../../node/home/yaml-file.ts'
+import { readTextBytes } from './text.ts'
+
+type FieldsRefusal = Refusal<'file-malformed' | 'file-unreadable'>
+
+/** Fields whose values are numbers or truth values. All others are texts, also an answer such as 2027 or true. */
+const NO_TEXTS: ReadonlySet<string> = new Set([
+  ...['min', 'max', 'blank', 'registrarThreshold', 'trusteeThreshold'],
+  ...['ballots', 'result', 'weights', 'seats', 'points', 'exchange'],
+])
+
+/** Returns the value of a file. An error names the line. */
+export function readStructured(bytes: Uint8Array): Result<unknown, FieldsRefusal> {
+  const text = readTextBytes(bytes)
+  if (!text.ok) return text
+  const { document, fault } = parseYaml(withPlainQuotes(text.value.text))
+  if (fault !== undefined) return refuse('file-malformed', `line ${fault.line}: ${fault.reason}`)
+  visit(document, {
+    Pair(_, { key, value }) {
+      // Any JSON of Belenios, which stays as it is.
+      if (isScalar(key) && key.value === 'extra') return visit.SKIP
+      if (!isScalar(key) || !NO_TEXTS.has(String(key.value))) return undefined
+      if (isNode(value))
+        visit(value, {
+          Scalar(_, node) {
+            node.value = plainValue(node)
+          },
+        })
+      return visit.SKIP
+    },
+    Scalar(key, node) {
+      if (key === 'key' || node.value === null) return
+      node.value = (typeof node.value === 'string' ? node.value : (node.source ?? '')).trim()
+    },
+  })
+  let value: unknown
+  try {
+    value = document.toJS({ maxAliasCount: 0 })
+  } catch {
+    return refuse('file-malformed', 'it has an alias (*name); write the value again instead')
+  }
+  return value !== null && typeof value === 'object'
+    ? ok(value)
+    : refuse(
+        'file-malformed',
+        'it has no fields; write them as "name: The town pool", one a line, or as JSON',
+      )
+}
+
+/**
+ * Returns a number or truth value as people write them: "12", １２, yes. A text that is not clear stays a text, so that it is refused: 1.000 is one to some people, and a
+ * thousand to others.
+ */
+function plainValue({ value, source }: Scalar): unknown {
+  const text = (typeof value === 'string' ? value : (source ?? '')).normalize('NFKC').trim()
+  if (/^-?\d{1,15}(?:\.0{1,2})?$/.test(text)) return Number(text)
+  if (/^(?:yes|on|true)$/i.test(text)) return true
+  if (/^(?:no|off|false)$/i.test(text)) return false
+  return typeof value === 'number' ? text : value
+}
+
+/** Replaces typographic quotation marks around the names and texts of JSON, if it has no others there. */
+function withPlainQuotes(text: string): string {
+  if (!/^\s*[[{]\s*[“”„‟«»]/.test(text)) return text
+  return text.replace(/[“”„‟«»](?<=[[{,:]\s*.)|[“”„‟«»](?=\s*[\]},:])/g, '"')
+}

@@ -1,0 +1,310 @@
+/**
+ * Decodes the text of people's files: UTF-8 and UTF-16 with and without a mark, and the code pages of older spreadsheet programs. A text that
+ * several code pages explain equally well is refused with its readings, never guessed.
+ */
+import {
+  ok,
+  type Refusal,
+  type Result,
+  refuse,
+  unicodeText,
+  withPlainLineEnds,
+} from '../../../core/base/index.ts'
+import { ALIASES, type CodePage, DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from './code-pages.ts'
+import { unclear } from './unclear.ts'
+
+export interface Text {
+  /** The text without a byte-order mark. Lines end in \n. */
+  readonly text: string
+  /** The name of its encoding; people know it as the "code page". */
+  readonly encoding: string
+}
+
+export type TextRefusal = Refusal<'file-unreadable'>
+
+/** Decodes a text in the given encoding, or in the one that its bytes show. */
+export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<Text, TextRefusal> {
+  const foreign = foreignKind(bytes)
+  if (foreign !== undefined)
+    return refuse('file-unreadable', `this is ${foreign}; open it, and save it as plain text in UTF-8`)
+  if (encoding !== undefined) return decodeAs(bytes, encoding)
+  const unicode = unicodeOf(bytes)
+  if (unicode !== undefined) return garbled(unicode) ?? ok(unicode)
+  return damaged(bytes, 4) ?? legacyOf(bytes)
+}
+
+/** Names files of other programs by how they begin. */
+export function foreignKind(bytes: Uint8Array): string | undefined {
+  const start = latin1(bytes.subarray(0, 512))
+  if (start.startsWith('PK\x03\x04')) {
+    const names = latin1(bytes.subarray(0, SAMPLE_BYTES)) + latin1(bytes.subarray(-SAMPLE_BYTES))
+    if (names.includes('word/')) return 'a Word document (.docx)'
+    if (names.includes('opendocument.text')) return 'a text document (.odt)'
+    return names.includes('xl/') || names.includes('opendocument.spreadsheet') ? 'a workbook' : 'a ZIP file'
+  }
+  // Excel encrypts a workbook inside the container that .xls and .doc files also use.
+  if (start.startsWith('\xd0\xcf\x11\xe0')) {
+    const content = Buffer.from(bytes.subarray(0, 1 << 16))
+    if (content.includes(Buffer.from('EncryptedPackage', 'utf16le'))) return 'a workbook with a password'
+    return Buffer.from(bytes).includes(Buffer.from('WordDocument', 'utf16le'))
+      ? 'a file of an old version of Word (.doc)'
+      : 'a file of an old version of Excel (.xls)'
+  }
+  if (start.startsWith('%PDF')) return 'a PDF'
+  if (start.startsWith('{\\rtf')) return 'a text with formats (.rtf)'
+  if (/^\s*(?:<!doctype html|<html|<table|<\?xml)/i.test(start.replace('\xef\xbb\xbf', '')))
+    return 'a web page or XML, whatever its name says'
+  return undefined
+}
+
+function decodeAs(bytes: Uint8Array, given: string): Result<Text, TextRefusal> {
+  const name = ALIASES[given.toLowerCase()] ?? given.toLowerCase()
+  const page = SINGLE_BYTE_PAGES.find((one) => one.name === name) ?? { name, alphabets: [] }
+  let text: string | undefined
+  try {
+    text = decode(bytes, page)
+  } catch {
+    return refuse('file-unreadable', `there is no encoding "${given}"; known are ${KNOWN}`)
+  }
+  return text === undefined
+    ? refuse('file-unreadable', `it is not encoded in ${name}; leave out the encoding, or name another`)
+    : ok({ text, encoding: name })
+}
+
+const KNOWN = [
+  ...['utf-8', 'utf-16le'],
+  ...[...SINGLE_BYTE_PAGES, ...DOUBLE_BYTE_PAGES].map(({ name }) => name),
+].join(', ')
+
+/** Decodes bytes; undefined if they are not valid in the encoding. Throws a `RangeError` if the encoding is unknown. */
+function decode(bytes: Uint8Array, { name, high }: Pick<CodePage, 'name' | 'high'>): string | undefined {
+  if (high !== undefined)
+    return withPlainLineEnds(latin1(bytes)).replace(
+      /[\x80-\xff]/g,
+      (byte) => high[byte.charCodeAt(0) - 128] ?? '',
+    )
+  const decoder = new TextDecoder(name, { fatal: true })
+  try {
+    return withPlainLineEnds(decoder.decode(bytes))
+  } catch {
+    return undefined
+  }
+}
+
+function latin1(bytes: Uint8Array): string {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1')
+}
+
+/** Decodes UTF-8, UTF-16 and ISO-2022-JP, which their bytes show without doubt. */
+function unicodeOf(bytes: Uint8Array): Text | undefined {
+  const unicode = unicodeText(bytes)
+  if (unicode === undefined) return undefined
+  const text = unicode.text.replaceAll('\0', '')
+  const japanese = text.includes('\u001b$') ? decode(bytes, { name: 'iso-2022-jp' }) : undefined
+  return japanese === undefined ? { ...unicode, text } : { text: japanese, encoding: 'iso-2022-jp' }
+}
+
+/** Refuses a text in UTF-8 that has a few damaged bytes: `share` is the least number of intact letters beyond ASCII for each damaged one. */
+function damaged(bytes: Uint8Array, share: number): Result<never, TextRefusal> | undefined {
+  const text = withPlainLineEnds(new TextDecoder().decode(bytes))
+  const lost = text.match(/\ufffd+/g)?.length ?? 0
+  const intact = text.match(/[^\0-\x7f\ufffd]/gu)?.length ?? 0
+  if (lost === 0 || intact < lost * share) return undefined
+  const at = text.indexOf('\ufffd')
+  return refuse(
+    'file-unreadable',
+    `line ${lineAt(text, at)}: a letter is damaged (${around(text, at)}); correct it, and save the file in UTF-8`,
+  )
+}
+
+/**
+ * Refuses a text that another program has decoded wrongly and saved again ("MÃ¼ller"). Its letters are no longer those of the names, although the file is valid.
+ */
+function garbled({ text }: Text): Result<never, TextRefusal> | undefined {
+  const lost = text.indexOf('\ufffd')
+  if (lost !== -1)
+    return refuse(
+      'file-unreadable',
+      `line ${lineAt(text, lost)}: letters were lost when the file was saved (${around(text, lost)}); save it again from its source as "CSV UTF-8" or .xlsx`,
+    )
+  // A UTF-8 sequence of two or three bytes, read as windows-1252. Quotation marks, dashes and no-break blanks also follow correct letters, as in "marché »".
+  const twice =
+    /[ÂÃÄÅÎÏÐÑ](?![\u00a0»«“”‘’…–—])[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]|(?<!\p{Lu})[ÂÃ]\u00a0|[ãäåæçèé](?![\u00a0»«“”‘’…–—]{2})[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{2}/u.exec(
+      text,
+    )
+  if (twice === null) return undefined
+  return refuse(
+    'file-unreadable',
+    `line ${lineAt(text, twice.index)}: the letters are garbled (${around(text, twice.index)}), because a program opened the file in the wrong encoding and saved it; save it again from its source as "CSV UTF-8" or .xlsx`,
+  )
+}
+
+function lineAt(text: string, index: number): number {
+  return text.slice(0, index).split('\n').length
+}
+
+/** The cell around a place in a text, for an error. */
+function around(text: string, index: number): string {
+  const start = /[^\r\n,;\t"]*$/.exec(text.slice(Math.max(0, index - 40), index))?.[0] ?? ''
+  const end = /^[^\r\n,;\t"]*/.exec(text.slice(index, index + 40))?.[0] ?? ''
+  return `"${start}${end}"`
+}
+
+const WAY_OUT =
+  'save it in UTF-8 (in Excel as "CSV UTF-8" or .xlsx). The encoding of a list of voters can also be given with --encoding'
+
+/** A reading of a text in one code page, and how well it fits: 1 if every word is one of the page's languages. */
+interface Reading extends Text {
+  readonly fit: number
+}
+
+/** The least fit of a reading, and its least distance to the next. */
+const FIT_MIN = 0.65
+const LEAD_MIN = 0.1
+/** How far a page that few files use stays behind, if there is enough text to judge. */
+const RARE_LAG = 0.15
+/** Different words with letters beyond a to z that are enough to choose a common page instead of a rare one. */
+const EVIDENCE_MIN = 3
+
+/** Finds the code page of a text by its letters. */
+function legacyOf(bytes: Uint8Array): Result<Text, TextRefusal> {
+  const sample = bytes.subarray(0, SAMPLE_BYTES)
+  const raw = latin1(sample)
+  const readings: Reading[] = []
+  for (const page of SINGLE_BYTE_PAGES) {
+    const text = decode(sample, page)
+    if (text !== undefined) readings.push({ text, encoding: page.name, fit: singleFit(text, page) })
+  }
+  for (const { name, usual } of DOUBLE_BYTE_PAGES) {
+    // The sample may end in the middle of a character.
+    const text = decode(sample, { name }) ?? decode(sample.subarray(0, -1), { name })
+    if (text !== undefined)
+      readings.push({
+        text,
+        encoding: name,
+        fit: mixes(text)
+          ? 0
+          : doubleFit(raw, usual) +
+            (hasAlphabet(text) ? RARE_LAG : 0) -
+            (isKorean(name, text) || isShort(raw) ? 0 : RARE_LAG),
+      })
+  }
+  readings.sort((a, b) => b.fit - a.fit)
+  const [best] = readings
+  const rival = readings.find(({ text }) => text !== best?.text)
+  if (best === undefined || best.fit < FIT_MIN)
+    return (
+      damaged(bytes, 1) ??
+      unclear(
+        'file-unreadable',
+        'encoding',
+        `it is neither Unicode nor in a code page that its letters show (see line ${firstOddLine(bytes)}); ` +
+          WAY_OUT,
+      )
+    )
+  if (rival !== undefined && best.fit - rival.fit < LEAD_MIN)
+    return unclear('file-unreadable', 'encoding', doubt(best, rival))
+  return decodeAs(bytes, best.encoding)
+}
+
+/** Returns the first line that is not UTF-8. */
+function firstOddLine(bytes: Uint8Array): number {
+  const text = withPlainLineEnds(new TextDecoder().decode(bytes))
+  return lineAt(text, Math.max(0, text.indexOf('\ufffd')))
+}
+
+/** Enough text to know its language. */
+const SAMPLE_BYTES = 1 << 18
+
+function doubt(best: Reading, rival: Reading): string {
+  const a = best.text.split(/[\r\n,;\t"]+/)
+  const b = rival.text.split(/[\r\n,;\t"]+/)
+  const at = a.findIndex((cell, i) => cell !== b[i])
+  return `its encoding is unclear: a cell reads "${a[at] ?? ''}" in ${best.encoding} and "${b[at] ?? ''}" in ${rival.encoding}; ${WAY_OUT}`
+}
+
+/** The share of words with foreign letters that fit the language of most of them; words of the page's other languages count half. */
+function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): number {
+  // Plain words match, too. Otherwise the search would begin again at each of their letters.
+  const all = text.match(/[\p{L}\p{M}'’]*[^\p{ASCII}\s]+[\p{L}\p{M}'’]*|[A-Za-z']+/gu) ?? []
+  const words = all.filter((word) => /\P{ASCII}/u.test(word))
+  if (words.length === 0) return 0
+  let known = 0
+  const counts = alphabets.map(() => 0)
+  for (const word of words) {
+    if (/^[“”„‘’–—…«»§°ºª№€\u00a0·]+$/.test(word)) {
+      known++
+      for (const i of counts.keys()) counts[i]!++
+      continue
+    }
+    if (misfit?.test(word) || !hasPlainShape(word)) continue
+    const letters = word.toLowerCase().replace(/[\p{ASCII}“”„‘’–—«»\u00a0·]/gu, '')
+    const fitting = alphabets.map((alphabet) => [...letters].every((letter) => alphabet.includes(letter)))
+    if (fitting.includes(true)) known++
+    for (const [i, fits] of fitting.entries()) if (fits) counts[i]!++
+  }
+  const fit = (Math.max(...counts) + known) / 2 / words.length
+  const areFew = new Set(words).size < EVIDENCE_MIN
+  // Few words must all fit.
+  if (areFew && fit < 1) return 0
+  return isRare && !areFew ? fit - RARE_LAG : fit
+}
+
+const VOWELS = 'aeiouyàáâãäåæèéêëìíîïòóôõöøùúûüýÿœāăąēėęěīįıőūůűų'
+
+/** Whether a word has its capitals at the beginning only (or only capitals), and foreign vowels beside consonants and the reverse. */
+function hasPlainShape(word: string): boolean {
+  if (/[\u0080-\u009f]|(?:\p{L}[“”„‘«»§№€·]*|^)[–—…]+\p{L}|\p{L}[“”„‘«»§№€·]+\p{L}/u.test(word)) return false
+  // Names in scripts with capitals begin with one.
+  if (/^(?=\p{Ll})[\p{Script=Cyrillic}\p{Script=Greek}]/u.test(word)) return false
+  // A capital that follows a small letter is usual in McDonald, but not for letters beyond a to z.
+  if (/\p{Ll}(?![A-Z])\p{Lu}|[à-öø-ÿ]\p{Lu}|\p{Lu}(?![A-Z])\p{Lu}\p{Ll}/u.test(word)) return false
+  const letters = word.toLowerCase()
+  if (!/[a-z]/.test(letters)) return true
+  if (mixes(letters)) return false
+  for (let i = 0; i < letters.length; i++) {
+    const letter = letters[i]!
+    if (letter <= '\x7f' || !/\p{L}/u.test(letter)) continue
+    const sides = [letters[i - 1], letters[i + 1]].filter((side) => side !== undefined && /\p{L}/u.test(side))
+    const isVowel = VOWELS.includes(letter)
+    if (!isVowel && sides.length === 2 && !sides.some((side) => VOWELS.includes(side!))) return false
+  }
+  return true
+}
+
+/** Whether a text has too few letters beyond ASCII to prefer one page to another. */
+function isShort(raw: string): boolean {
+  return (raw.match(/[\x80-\xff]/g)?.length ?? 0) < 4 * EVIDENCE_MIN
+}
+
+/** Whether a text in an Asian page has words in Cyrillic or Greek with a capital at their beginning, as no wrong reading has. */
+function hasAlphabet(text: string): boolean {
+  return /\p{Lu}(?<=[\p{Script=Cyrillic}\p{Script=Greek}])[\p{Script=Cyrillic}\p{Script=Greek}]{2}/u.test(
+    text,
+  )
+}
+
+/**
+ * Whether a text in the Korean page is Korean. Its syllables are also common Chinese characters in another page, but hardly any Chinese text consists of characters
+ * that are all Korean syllables.
+ */
+function isKorean(page: string, text: string): boolean {
+  return page === 'euc-kr' && new Set(text.match(/\p{Script=Hangul}/gu)).size >= 2 * EVIDENCE_MIN
+}
+
+/** Whether a word has letters of two scripts, as only a wrong reading has. */
+function mixes(text: string): boolean {
+  return /[A-Za-z](?!\p{Script=Latin})\p{L}|(?!\p{Script=Latin})\p{L}[A-Za-z]/u.test(text)
+}
+
+/** The share of the bytes beyond ASCII that encode the page's usual characters. */
+function doubleFit(raw: string, usual: RegExp): number {
+  // Pairs begin at the first high byte of a run, and their second byte may be ASCII.
+  let covered = 0
+  let all = 0
+  for (const run of raw.match(/(?:[\x80-\xff][\x40-\xff]?)+/g) ?? []) {
+    all += run.length
+    for (const pair of run.match(usual) ?? []) covered += pair.length
+  }
+  return all === 0 ? 0 : covered / all
+}

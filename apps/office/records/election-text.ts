@@ -1,0 +1,199 @@
+/** Describes one election as a quorum certified it, as text and as JSON, with the parties that it waits for. */
+
+import { explainNumbers, PLAIN_ENGLISH } from '../../../client/counting/index.ts'
+import { custodyLines, holderText } from '../../../client/custody/index.ts'
+import type { CertifiedElection, CertifiedExchange, CertifiedGenesis } from '../../../client/index.ts'
+import {
+  ceremonyText,
+  ceremonyView,
+  custodyOf,
+  hasPaperBallots,
+  keyHolder,
+  missingNames,
+  partText,
+  recordFigures,
+  roleText,
+  thresholdText,
+  trusteeViews,
+  waitingText,
+} from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { exchangeIn } from '../../../core/election/any/index.ts'
+import { isNumbers } from '../../../core/election/index.ts'
+import { allTrustees, type ElectionRecord, votersOnPaper } from '../../../core/ledger/index.ts'
+import { answerLines, ruleText } from '../drafts/preview.ts'
+import { exchangesTable, exchangeText, exchangeView, standingView } from '../exchange/view.ts'
+import { localTime } from '../local-time.ts'
+import { namesOf } from '../names.ts'
+import { count, indent, isoTime, oneLine, pairs, table, toIntegers } from '../text.ts'
+import { paperText, paperView } from './paper-text.ts'
+import { tieLines } from './ties.ts'
+import { countsJson } from './votes-text.ts'
+
+export function turnout(record: ElectionRecord): string {
+  const { draft, voted, roll, ballots } = record
+  const onPaper = votersOnPaper(record)
+  if (exchangeIn(draft.questions) !== undefined)
+    return `${voted} of ${count(roll?.voters ?? 0, 'ticket')} were exchanged, with ${count(ballots, 'ballot')}.`
+  if (onPaper > 0)
+    return (
+      `${voted + onPaper} of ${roll?.voters ?? 0} voters voted: ` +
+      `${onPaper} on paper, and ${voted} electronically, with ${ballots} ballots.`
+    )
+  return `${voted} of ${roll?.voters ?? 0} voters voted, with ${ballots} ballots.`
+}
+
+/** `exchanges` are those that make the roll of the election. */
+export function electionJson(
+  read: CertifiedElection,
+  genesis: CertifiedGenesis,
+  exchanges: readonly CertifiedExchange[] = [],
+): object {
+  const { record, height, time } = read
+  const { draft, roll, board } = record
+  const waiting = waitingText(read)
+  const exchange = exchangeIn(draft.questions)
+  const registrars = (keys: readonly Uint8Array[]): readonly string[] => namesOf(genesis, 'registrar', keys)
+  return {
+    election: draft.uuid,
+    name: draft.name,
+    description: draft.description,
+    ...(exchange && { exchange: { election: exchange.election, ...exchangeView(exchange) } }),
+    phase: record.phase,
+    ...(record.reason !== undefined && { reason: record.reason }),
+    ...(waiting !== undefined && { waiting }),
+    missing: missingNames(read),
+    height,
+    time: isoTime(time),
+    opensAt: isoTime(draft.opensAt),
+    closesAt: isoTime(draft.closesAt),
+    questions: draft.questions,
+    ceremony: ceremonyView(read),
+    trustees: trusteeViews(read),
+    trusteeThreshold: draft.trusteeThreshold,
+    custody: custodyOf(read, genesis),
+    registrars: registrars(draft.registrars),
+    registrarThreshold: draft.registrarThreshold,
+    rolls: record.rolls.map(({ hash, chunks, received, signers }) => {
+      return { hash: toHex(hash), chunks, received, signers: registrars(signers) }
+    }),
+    ...(record.paper && { paper: paperView(record, genesis) }),
+    ...(roll && {
+      roll: {
+        hash: toHex(roll.hash),
+        voters: roll.voters,
+        totalWeight: roll.totalWeight,
+        signers: registrars(roll.signers),
+      },
+    }),
+    ...(record.electionHash && { electionHash: toHex(record.electionHash) }),
+    ...(board && { board: { height: board.height, hash: toHex(board.hash) } }),
+    ballots: record.ballots,
+    voted: record.voted,
+    votedWeight: record.votedWeight,
+    ...(record.result && { result: toIntegers(record.result) }),
+    ...countsJson(recordFigures(record)),
+    ...(exchanges.length > 0 && { exchanges: exchanges.map(standingView) }),
+  }
+}
+
+/** The ledger's reason names only the missing roll, which a trustee can have caused. */
+const LATE_EXCHANGE =
+  'Registrars cannot make the roll before the exchanges are decrypted. ' +
+  'psephos records EXCHANGE shows when each trustee decrypted.'
+
+export function electionText(
+  read: CertifiedElection,
+  genesis: CertifiedGenesis,
+  exchanges: readonly CertifiedExchange[] = [],
+): string {
+  const { record, height, time, ceremony } = read
+  const { draft, phase, reason, roll } = record
+  const registrars = namesOf(genesis, 'registrar', draft.registrars).join(', ')
+  // A ceremony that still runs appears in what the election waits for.
+  const isMade = draft.trustees.length > 0 && ceremony.step === 'done'
+  const custody = custodyOf(read, genesis)
+  const { dangers, facts } = custodyLines(custody)
+  const rows: readonly (readonly [string, string | undefined])[] = [
+    ['uuid', draft.uuid],
+    ['name', draft.name],
+    ['phase', reason === undefined ? phase : `${phase}: ${reason}`],
+    ['waiting', waitingText(read)],
+    ['exchange', exchangeText(draft)],
+    ['opens', localTime(draft.opensAt)],
+    ['closes', localTime(draft.closesAt)],
+    ['ceremony', isMade ? ceremonyText(read) : undefined],
+    ['key', `${thresholdText(read, genesis)} can decrypt ${custody.alone.length > 0 ? 'alone' : 'together'}`],
+    ['registrars', `${registrars} (${draft.registrarThreshold} must sign)`],
+    ['roll', roll ? `${roll.voters} voters, total weight ${roll.totalWeight}` : pendingRolls(record)],
+    ['ballots', turnout(record)],
+    ['paper', paperText(record)],
+    ['certified', `at height ${height}, ${localTime(time)}`],
+  ]
+  const trustees = allTrustees(draft).map((party, i) => [
+    holderText(keyHolder(party, genesis)),
+    roleText(read, i),
+    partText(read, i),
+  ])
+  const winners = winnerLines(record)
+  const questions = draft.questions.map((question, i) =>
+    [
+      `\n${i + 1}. ${oneLine(question.question)} (${ruleText(question)})`,
+      ...answerLines(question),
+      ...winners[i]!.map((line) => `   ${oneLine(line)}`),
+      ...tieLines(question),
+    ].join('\n'),
+  )
+  const people = table([['trustee', 'role', 'what it has published'], ...trustees])
+  const known = rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]))
+  const before =
+    exchanges.length === 0
+      ? []
+      : [
+          '',
+          'These exchanges make the roll, ' +
+            'so that registrars do not learn who votes unless the trustees help them (psephos roll exchange).',
+          indent(exchangesTable(exchanges)),
+          ...(phase === 'abandoned' && roll === undefined ? [LATE_EXCHANGE] : []),
+        ]
+  return [pairs(known), ...before, '', indent(people), '', ...dangers, ...facts, ...questions].join('\n')
+}
+
+/** For each question, who wins by its counting method; nothing for votes that are added up. `election result` explains the count. */
+function winnerLines(record: ElectionRecord): readonly (readonly string[])[] {
+  const figures = recordFigures(record)
+  const { questions, numbers } = figures
+  return questions.map((question, i) => {
+    if (!isNumbers(question)) return []
+    const ballots = numbers?.[i]
+    const parts =
+      ballots === undefined ? [] : explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaperBallots(figures))
+    return parts.flatMap((part) => (part.kind === 'text' && part.isResult ? part.lines : []))
+  })
+}
+
+function pendingRolls({ rolls }: ElectionRecord): string {
+  const progress = rolls.map(
+    ({ received, chunks, signers }) => `${received} of ${chunks} chunks, ${signers.length} signatures`,
+  )
+  return progress.join('; ') || 'not published yet'
+}
+
+export function whyNoResult(read: CertifiedElection): string {
+  const { phase, draft, reason } = read.record
+  const waiting = waitingText(read)
+  const opening = `opens on ${localTime(draft.opensAt)}${waiting === undefined ? '' : `; ${waiting}`}`
+  const reasons: Readonly<Record<ElectionRecord['phase'], string>> = {
+    draft: opening,
+    frozen: opening,
+    open: `is open until ${localTime(draft.closesAt)}; there is no result before then`,
+    sorting:
+      waiting !== undefined
+        ? `is closed and ${waiting}`
+        : `is closed, and the ballots of voters who voted on paper are being removed from its board; ask again in a minute`,
+    decrypting: `is closed and ${waiting}; ask again when they have decrypted`,
+    abandoned: `was abandoned: ${reason ?? 'no reason is given'}`,
+    tallied: 'has no result',
+  }
+  return `election ${draft.uuid} ${reasons[phase]}`
+}

@@ -1,0 +1,127 @@
+/** How far the registrars are with the totals of the paper ballots, and what may be wrong with totals. */
+
+import { equalBytes } from '../../../core/base/index.ts'
+import {
+  type AnyQuestion,
+  choiceCount,
+  isLists,
+  isNumbers,
+  type Question,
+} from '../../../core/election/index.ts'
+import {
+  agreedTotals,
+  type ElectionRecord,
+  excessOverRoll,
+  type PaperTotals,
+  unspentStatements,
+  votersOnPaper,
+} from '../../../core/ledger/index.ts'
+
+/** The latest totals of a registrar. */
+export type StatedTotals = NonNullable<ElectionRecord['paper']>['totals'][number]
+
+export function areSameTotals(one: PaperTotals, other: PaperTotals): boolean {
+  return one.ballots === other.ballots && one.counts.join('|') === other.counts.join('|')
+}
+
+/** Returns the latest totals of a registrar, who is named by the public key. */
+export function lastTotals(
+  { draft, paper }: ElectionRecord,
+  registrar: Uint8Array,
+): StatedTotals | undefined {
+  const number = draft.registrars.findIndex((key) => equalBytes(key, registrar))
+  return paper?.totals.find((stated) => stated.registrar === number)
+}
+
+/**
+ * What became of a registrar's latest totals:
+ * - `agreed`: they are the result on paper.
+ * - `waiting`: no totals are agreed yet.
+ * - `challenging`: other totals are agreed. These replace them if enough registrars newly state them.
+ * - `overruled`: other totals were agreed after this statement. It counts again only if the registrar repeats it.
+ * - `over-roll`: they exceed the roll, so they never count. Only older networks have such statements.
+ */
+export type Fate = 'agreed' | 'waiting' | 'challenging' | 'overruled' | 'over-roll'
+
+/** Returns the fate of a registrar's latest totals. */
+export function fateOf(record: ElectionRecord, { registrar, totals }: StatedTotals): Fate {
+  const agreed = agreedTotals(record)
+  if (agreed !== undefined && areSameTotals(agreed, totals)) return 'agreed'
+  if (excessOverRoll(record, totals) !== undefined) return 'over-roll'
+  if (agreed === undefined) return 'waiting'
+  return unspentStatements(record).some((open) => open.registrar === registrar) ? 'challenging' : 'overruled'
+}
+
+/** How far the registrars are. All of them are named by their public keys. */
+export interface PaperStanding {
+  /** The totals on which enough registrars agree. */
+  readonly agreed?: PaperTotals | undefined
+  /** Registrars who have not stated any totals that the roll can give. */
+  readonly silent: readonly Uint8Array[]
+  /** How many more registrars must state the totals that most of them have stated. */
+  readonly needed: number
+}
+
+export function paperStanding(record: ElectionRecord): PaperStanding {
+  const { draft, paper } = record
+  const stated = (paper?.totals ?? []).filter(({ totals }) => excessOverRoll(record, totals) === undefined)
+  const sizes = stated.map(
+    ({ totals }) => stated.filter((other) => areSameTotals(other.totals, totals)).length,
+  )
+  return {
+    agreed: agreedTotals(record),
+    silent: draft.registrars.filter((_, i) => !stated.some(({ registrar }) => registrar === i)),
+    needed: Math.max(0, draft.registrarThreshold - Math.max(0, ...sizes)),
+  }
+}
+
+/**
+ * Whether totals show how each voter on paper has voted: there is one ballot, or all have the same answer to a
+ * question.
+ */
+export function revealsVotes({ ballots, counts }: PaperTotals): boolean {
+  const reveals = (row: readonly bigint[]): boolean => {
+    const chosen = row.filter((count) => count > 0n)
+    return chosen.length === 1 || chosen.includes(BigInt(ballots)) || (ballots === 1 && row.length > 0)
+  }
+  return counts.some(reveals)
+}
+
+/** What may be wrong with totals. `question` counts from 0. */
+export type Doubt =
+  /** The network refuses them, because so many ballots cannot give so many votes. */
+  | { readonly kind: 'impossible'; readonly question: number }
+  /** More answers, or fewer, than the ballots that are not blank can have. Fewer are right if some ballots were empty or invalid. */
+  | { readonly kind: 'too-many' | 'too-few'; readonly question: number }
+  /** The network refuses them, because the roll has fewer voters or votes. */
+  | { readonly kind: 'over-roll' }
+  /** Another number of ballots than of voters struck off. */
+  | { readonly kind: 'other-number'; readonly struck: number }
+
+/** How many votes each ballot gives. A ballot about lists names its list and at least one candidate. */
+function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'> {
+  if (isNumbers(question)) return { blank: false, min: 0, max: 0 }
+  return isLists(question) ? { blank: false, min: 2, max: choiceCount(question) } : question
+}
+
+/** Compares totals with the rules of the questions and with the voters struck off. Without weights, each ballot is one vote. */
+export function doubtsAbout(record: ElectionRecord, totals: PaperTotals): readonly Doubt[] {
+  const { draft, roll } = record
+  const { ballots, counts } = totals
+  if (excessOverRoll(record, totals) !== undefined) return [{ kind: 'over-roll' }]
+  const struck = votersOnPaper(record)
+  const number: readonly Doubt[] = ballots === struck ? [] : [{ kind: 'other-number', struck }]
+  if (roll?.isWeighted === true) return number
+  const doubts = draft.questions.flatMap((asked, question): readonly Doubt[] => {
+    const { blank, min, max } = boundsOf(asked)
+    const row = counts[question] ?? []
+    const sum = row.reduce((all, count) => all + count, 0n)
+    if (row.some((count) => count > ballots) || sum > BigInt(ballots) * BigInt(Math.max(1, max)))
+      return [{ kind: 'impossible', question }]
+    const blanks = blank ? (row[0] ?? 0n) : 0n
+    const filled = BigInt(ballots) - blanks
+    if (sum - blanks > filled * BigInt(max)) return [{ kind: 'too-many', question }]
+    return sum - blanks < filled * BigInt(min) ? [{ kind: 'too-few', question }] : []
+  })
+  return [...doubts, ...number]
+}

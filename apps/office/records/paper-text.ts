@@ -1,0 +1,119 @@
+/** Shows the paper side of an election, as text and as JSON: voters struck off, and the count of the paper ballots. */
+import type { CertifiedGenesis } from '../../../client/index.ts'
+import {
+  agreedTotals,
+  type ElectionRecord,
+  undecidedStrikes,
+  votersOnPaper,
+} from '../../../core/ledger/index.ts'
+import { namesOf } from '../names.ts'
+import { toIntegers } from '../text.ts'
+import { type Fate, fateOf } from './paper-standing.ts'
+
+/** The JSON, with the registrars' names; undefined if nobody voted on paper. */
+export function paperView(record: ElectionRecord, genesis: CertifiedGenesis): object | undefined {
+  const { paper, tickets } = record
+  const opening = tickets && {
+    named: tickets.named,
+    waiting: tickets.waiting,
+    absent: tickets.absent,
+    opened: tickets.opened,
+  }
+  if (paper === undefined) return opening && { tickets: opening }
+  const totals = agreedTotals(record)
+  const registrars = namesOf(genesis, 'registrar', record.draft.registrars)
+  return {
+    named: paper.named,
+    struck: paper.struck,
+    withdrawn: paper.withdrawn,
+    leftOut: paper.leftOut,
+    ...(opening && { tickets: opening }),
+    ...(totals === undefined ? {} : { ballots: totals.ballots, result: toIntegers(totals.counts) }),
+    stated: paper.totals.map((stated) => ({
+      registrar: registrars[stated.registrar],
+      number: stated.number,
+      ballots: stated.totals.ballots,
+      result: toIntegers(stated.totals.counts),
+      fate: fateOf(record, stated),
+    })),
+  }
+}
+
+/** `1 voter is`, or `2 voters are`. */
+export function votersAre(voters: number): string {
+  return voters === 1 ? '1 voter is' : `${voters} voters are`
+}
+
+export function paperText(record: ElectionRecord): string | undefined {
+  const { paper, draft, phase } = record
+  if (paper === undefined && record.tickets === undefined) return undefined
+  const { struck = 0, withdrawn = 0 } = paper ?? {}
+  const undecided = undecidedStrikes(record)
+  const struckOff =
+    `${votersAre(struck)} struck off, because they voted on paper. ` +
+    `${withdrawn} of them had also cast an electronic ballot, which does not count.`
+  const subject = undecided === 1 ? 'voter is' : 'voters are'
+  const waiting =
+    undecided > 0
+      ? ` ${undecided} more ${subject} not struck off, ` +
+        `because fewer than ${draft.registrarThreshold} registrars have named them.`
+      : ''
+  const said = struckOff + ticketsText(record) + waiting
+  return phase === 'decrypting' || phase === 'tallied' ? `${said} ${countText(record)}` : said
+}
+
+/** What else became of voters whose tickets were named. */
+function ticketsText({ tickets, phase }: ElectionRecord): string {
+  const { waiting = 0, absent = 0 } = tickets ?? {}
+  const when = phase === 'sorting' ? ', and the count waits for that' : ''
+  return [
+    waiting === 0 ? '' : ` ${waiting} more will be once the trustees have opened their tickets${when}.`,
+    absent === 0 ? '' : ` ${absent} more had no credential with which to vote electronically.`,
+  ].join('')
+}
+
+function countText(record: ElectionRecord): string {
+  const totals = agreedTotals(record)
+  const fates = (record.paper?.totals ?? []).map((stated) => fateOf(record, stated))
+  const count = (wanted: Fate): number => fates.filter((fate) => fate === wanted).length
+  const { registrarThreshold } = record.draft
+  if (fates.length === 0) return 'The paper ballots are not counted yet.'
+  if (totals === undefined) {
+    const alone = record.safeguards === undefined ? ', and no other totals have as many' : ''
+    const excess =
+      count('over-roll') === 0
+        ? ''
+        : ` The totals of ${count('over-roll')} exceed the roll, and cannot count.`
+    return (
+      `${fates.length} registrars have stated totals of the paper ballots. ` +
+      `Totals are valid once ${registrarThreshold} registrars state the same ones${alone}.${excess}`
+    )
+  }
+  const difference = totals.ballots - votersOnPaper(record)
+  const causes =
+    (record.tickets?.opened ?? 0) === 0
+      ? 'Ask the registrars why.'
+      : 'The cause can be a mistake of the registrars, or a voter who handed in a false credential at the exchange.'
+  const gap = `${Math.abs(difference)} ${difference > 0 ? 'more' : 'fewer'}`
+  const counted =
+    difference === 0
+      ? `${totals.ballots} paper ballots were counted: as many as voters struck off.`
+      : `${totals.ballots} paper ballots were counted: ${gap} than voters struck off. ${causes}`
+  return count('challenging') === 0
+    ? counted
+    : `${counted} ${count('challenging')} registrars state other totals, ` +
+        `which count only if ${registrarThreshold} agree on them.`
+}
+
+/** Tells a registrar what became of the totals that it has just stated, if they do not count and more is to say. */
+export function fateText({ draft, safeguards }: ElectionRecord, fate: Fate): readonly string[] {
+  if (fate === 'over-roll')
+    return ['Your totals exceed the roll, so they cannot count. State the right ones.']
+  if (fate === 'agreed' || fate === 'waiting') return []
+  const again =
+    safeguards === undefined ? '' : ' A registrar who stated them before the agreement must state them again.'
+  return [
+    'Your totals do not count: the registrars have agreed on others. ' +
+      `These stand until ${draft.registrarThreshold} registrars state yours.${again}`,
+  ]
+}

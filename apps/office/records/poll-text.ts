@@ -1,0 +1,171 @@
+/** Polls over several electorates: reads them, and describes each electorate and the sum. */
+
+import { loneRegistrarLines } from '../../../client/custody/index.ts'
+import type { CertifiedGenesis, CertifiedPoll, Client, Electorate } from '../../../client/index.ts'
+import { custodyOf, isPaperMissing, pollFigures, recordFigures, waitingText } from '../../../client/index.ts'
+import { assert } from '../../../core/base/index.ts'
+import type { Counts } from '../../../core/election/index.ts'
+import { addCounts } from '../../../core/election/index.ts'
+import type { ElectionDraft, ElectionSummary, PaperTotals } from '../../../core/ledger/index.ts'
+import { electorateUuid, isIdTaken, isPollId, pollIdIn } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../error.ts'
+import { localTime } from '../local-time.ts'
+import type { Desk } from '../prompter.ts'
+import { oneLine, pairs, table, toIntegers } from '../text.ts'
+import { electionJson, turnout, whyNoResult } from './election-text.ts'
+import { paperText } from './paper-text.ts'
+import { tiesText } from './ties.ts'
+import { countsJson, votesText } from './votes-text.ts'
+
+/** Reads the poll of this id; undefined if the id means an election, whose uuid can look like a poll's. */
+export async function pollOf(client: Client, id: string): Promise<CertifiedPoll | undefined> {
+  if (!isPollId(id)) return undefined
+  const poll = await client.poll(id)
+  if (!poll.ok && poll.error.code === 'unknown-election' && (await client.election(id)).ok) return undefined
+  return orFail(poll)
+}
+
+/** Finds elections that seem to belong to one poll, in the order of their first ones. Only {@link pollOf} verifies it. */
+export function pollsAmong(
+  elections: readonly ElectionSummary[],
+  administrators: readonly string[],
+): readonly { readonly poll: string; readonly elections: readonly string[] }[] {
+  const polls = new Map<string, string[]>()
+  const owners = new Map(elections.map(({ uuid }, i) => [uuid, administrators[i]]))
+  for (const [uuid, owner] of owners) {
+    const id = pollIdIn(uuid)
+    // Any administrator can use the uuid of an electorate.
+    if (id === undefined || owners.get(electorateUuid(id, 0)) !== owner) continue
+    polls.set(id, [...(polls.get(id) ?? []), uuid])
+  }
+  const places = new Map(elections.map(({ uuid }, place) => [uuid, place]))
+  return [...polls].flatMap(([poll, uuids]) => {
+    const own = uuids.map((uuid) => places.get(uuid)!)
+    return uuids.length > 1 && !isIdTaken(places.get(poll), own) ? [{ poll, elections: uuids }] : []
+  })
+}
+
+/** Warns if the electorates have different descriptions, which the id of a poll does not cover. */
+export function descriptionWarnings({
+  otherDescriptions,
+}: Pick<CertifiedPoll, 'otherDescriptions'>): readonly string[] {
+  if (otherDescriptions === undefined) return []
+  return [
+    'The same answer may not mean the same in every electorate. These have another ' +
+      `description or translation than the first: ${oneLine(otherDescriptions.join(', '))}.`,
+  ]
+}
+
+/** Warns a registrar if this election is part of a poll with different descriptions. */
+export async function warnOfDescriptions(client: Client, uuid: string, desk: Desk): Promise<void> {
+  const id = pollIdIn(uuid)
+  const poll = id === undefined ? undefined : await client.poll(id)
+  if (poll?.ok && poll.value.electorates.some(({ read }) => read.record.draft.uuid === uuid))
+    for (const line of descriptionWarnings(poll.value)) desk.warn(line)
+}
+
+export function pollText(poll: CertifiedPoll): string {
+  const { opensAt, closesAt, questions } = draftOf(poll)
+  const ties = tiesText(questions)
+  const rows = poll.electorates.map(({ name, read: { record } }) => {
+    return [name, record.draft.uuid, record.phase, record.roll?.voters ?? 0, record.voted]
+  })
+  const waiting = poll.electorates.flatMap(({ name, read }) => {
+    const text = read.record.reason ?? waitingText(read)
+    return text === undefined ? [] : [`${oneLine(name)}: ${text}`]
+  })
+  return [
+    pairs([
+      ['poll', poll.id],
+      ['name', poll.name],
+      ['opens', localTime(opensAt)],
+      ['closes', localTime(closesAt)],
+    ]),
+    table([['electorate', 'uuid', 'phase', 'voters', 'voted'], ...rows]),
+    ...descriptionWarnings(poll),
+    ...(waiting.length > 0 ? [waiting.join('\n')] : []),
+    ...(ties.length > 0 ? [ties.join('\n')] : []),
+  ].join('\n\n')
+}
+
+export function pollJson(poll: CertifiedPoll, genesis: CertifiedGenesis): object {
+  const { id, name, electorates, sum, otherDescriptions } = poll
+  return {
+    poll: id,
+    name,
+    ...(otherDescriptions && { otherDescriptions }),
+    ...(sum && { complete: poll.isComplete, ...sumJson(poll) }),
+    electorates: electorates.map(({ name, read }) => ({ electorate: name, ...electionJson(read, genesis) })),
+  }
+}
+
+/** Describes the sum, what is missing in it, and the result of each electorate; fails if no electorate has a result. */
+export function pollResultText(poll: CertifiedPoll, genesis: CertifiedGenesis): string {
+  const { name, electorates } = poll
+  const sum = pollFigures(poll)
+  if (sum === undefined)
+    throw new OfficeError('not-tallied', electorates.map(({ read }) => whyNoResult(read)).join('; '))
+  const custodies = electorates.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
+  const warnings = [...descriptionWarnings(poll), ...loneRegistrarLines(custodies).map(oneLine)]
+  return [
+    [oneLine(name), ...warnings, sumText(poll), votesText(sum)].join('\n\n'),
+    ...electorates.map((one) => `${oneLine(one.name)}\n\n${electorateText(one)}`),
+  ].join('\n\n\n')
+}
+
+export function pollResultJson(poll: CertifiedPoll): object {
+  return {
+    poll: poll.id,
+    complete: poll.isComplete,
+    ...(poll.otherDescriptions && { otherDescriptions: poll.otherDescriptions }),
+    ...sumJson(poll),
+    electorates: poll.electorates.map(({ name, read: { record }, result, paper }) => {
+      const { draft, phase, ballots, voted } = record
+      const counted = { ...resultJson(result, paper), ...countsJson(recordFigures(record)) }
+      return { name, election: draft.uuid, phase, ballots, voted, ...counted }
+    }),
+  }
+}
+
+/** The sum of all electorates. Rankings and grades of all of them are counted together. */
+function sumJson(poll: CertifiedPoll): object {
+  const figures = pollFigures(poll)
+  return { ...resultJson(poll.sum, poll.paper), ...(figures && countsJson(figures)) }
+}
+
+function electorateText({ read, result }: Electorate): string {
+  if (result === undefined) return `${whyNoResult(read)}.`
+  const beside = paperText(read.record)
+  return `${votesText(recordFigures(read.record))}\n\n${turnout(read.record)}${beside === undefined ? '' : ` ${beside}`}`
+}
+
+function resultJson(result: Counts | undefined, paper: PaperTotals | undefined): object {
+  if (result === undefined) return {}
+  if (paper === undefined) return { result: toIntegers(result) }
+  const { ballots, counts } = paper
+  return {
+    result: toIntegers(result),
+    paper: { ballots, result: toIntegers(counts) },
+    sum: toIntegers(addCounts(result, counts)),
+  }
+}
+
+/** Says how many electorates are in the sum, and what is missing. */
+function sumText({ electorates }: CertifiedPoll): string {
+  const silent = electorates.filter(({ result }) => result === undefined)
+  const missing = [
+    ...silent.map(({ name, read }) => `${oneLine(name)} (${read.record.phase})`),
+    ...electorates
+      .filter(isPaperMissing)
+      .map(({ name }) => `the paper ballots of ${oneLine(name)} (not counted yet)`),
+  ]
+  const all = electorates.length
+  const counted = silent.length === 0 ? `All ${all}` : `${all - silent.length} of ${all}`
+  return `${counted} electorates together${missing.length === 0 ? '' : `, without ${missing.join(', ')}`}:`
+}
+
+function draftOf({ electorates }: CertifiedPoll): ElectionDraft {
+  const [first] = electorates
+  assert(first !== undefined, 'a poll has electorates')
+  return first.read.record.draft
+}

@@ -1,0 +1,89 @@
+/** Formats the records of an election as text and as JSON. */
+
+import {
+  type Act,
+  actsForPeople,
+  type BallotDays,
+  custodyOf,
+  type ElectionRecords,
+} from '../../../client/index.ts'
+import { toBase64 } from '../../../core/base/index.ts'
+import { clockTime, localTime, machineTimeZone } from '../local-time.ts'
+import { isoTime, oneLine, pairs } from '../text.ts'
+import { custodyText } from './custody.ts'
+import { paperText, paperView } from './paper-text.ts'
+
+export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords): object {
+  const { record, height, time } = read
+  const times = new Map(blocks.map((block) => [block.height, isoTime(block.time)]))
+  return {
+    ok: true,
+    election: record.draft.uuid,
+    name: record.draft.name,
+    phase: record.phase,
+    height,
+    time: isoTime(time),
+    ballots: record.ballots,
+    voted: record.voted,
+    ...(record.paper === undefined ? {} : { paper: paperView(record, genesis) }),
+    acts: acts.map((act) => ({ ...act, time: times.get(act.height) })),
+    blocks: blocks.map(({ blockId, signers, head, ...block }) => ({
+      height: block.height,
+      time: isoTime(block.time),
+      id: blockId,
+      signers,
+      header: toBase64(head.header),
+      certificate: toBase64(head.certificate),
+    })),
+  }
+}
+
+export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecords, network: string): string {
+  const { record, height, time } = read
+  const times = new Map(blocks.map((block) => [block.height, clockTime(block.time)]))
+  const lines = actsForPeople(acts).flatMap((act) => {
+    const { transaction } = act
+    const line = `${times.get(act.height) ?? ''}  ${placeText(act)}  ${actText(act)}`
+    return transaction === undefined ? [line] : [line, `${' '.repeat(21)}transaction ${transaction}`]
+  })
+  const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
+  return [
+    `${oneLine(record.draft.name)} (${record.draft.uuid}): ${record.phase}`,
+    ...(record.paper === undefined ? [] : [paperText(record) ?? '']),
+    '',
+    `Times are those of ${machineTimeZone()}.`,
+    '',
+    ...lines,
+    '',
+    ...(days.length === 0
+      ? []
+      : ['Ballots by days (UTC):', '', pairs(days.map((row) => [daysText(row), `${row.ballots}`])), '']),
+    ...custodyText(custodyOf(read, genesis)),
+    '',
+    'Keys that signed these transactions:',
+    '',
+    pairs([...people].map(([key, name]) => [key, name])),
+    '',
+    `Blocks with these acts. A quorum of the validators that "${network}" had then certified each block, and this command verified their signatures:`,
+    '',
+    pairs(blocks.map(({ height: of, blockId, signers }) => [`${of}  ${blockId}`, signers.join(', ')])),
+    '',
+    `The list has every act that the certified record of height ${height} (${localTime(time)}) mentions. Ballots are only counted here; psephos export writes them to a file.`,
+  ].join('\n')
+}
+
+/** Formats a period, for example `2027-03-01 to 2027-03-02 08:00`. Midnight is shown as the day alone. */
+export function daysText({ from, to }: BallotDays): string {
+  const text = (time: number): string => isoTime(time).slice(0, 16).replace('T', ' ').replace(' 00:00', '')
+  return `${text(from)} to ${text(to)}`
+}
+
+export function actText({ by, text }: Act): string {
+  return by === undefined ? text : `${by.name} (${by.office}) ${text}`
+}
+
+/** The block of an act, or the block before or after which it happened. */
+export function placeText({ height, bound }: Act): string {
+  if (bound === undefined) return `block ${height}`
+  return bound === 'latest' ? `by block ${height}` : `after block ${height}`
+}

@@ -1,0 +1,157 @@
+/**
+ * The ballots of a ranked or graded question as an HTML file that people print and count by hand: instructions first, then each ballot on a page of its own. Like
+ * reports, the file loads nothing, and its content security policy forbids it.
+ */
+import type { Method } from '../../../core/election/counting/index.ts'
+import type { Rankings } from '../counting/rankings.ts'
+import { foreign, type Html, html, pageHead } from '../html.ts'
+import { count } from '../text.ts'
+import { BASE_STYLE } from './style.ts'
+
+/** What all pages have in common. */
+export interface BallotsContent extends Pick<Rankings, 'answers' | 'ballots' | 'grades'> {
+  readonly election: string
+  readonly uuid: string
+  readonly question: string
+  /** The number of the question, from 1, if several are ranked or graded. */
+  readonly number?: number
+  /** Missing if the question names no method that psephos knows. Its ballots then show the numbers as voters gave them. */
+  readonly method?: Method
+  /** SHA-256 of the public record, hexadecimal. */
+  readonly record: string
+}
+
+/** Yields a file with some of the ballots in pieces, from number `from` (counted from 0) to before `upTo`. Only the first file has the instructions. */
+export function* ballotsFile(content: BallotsContent, from: number, upTo: number): Generator<string> {
+  const { election, ballots } = content
+  const head = pageHead({ language: 'en', direction: 'ltr', title: `Ballots: ${election}`, style: STYLE })
+  yield html`${head}\n<body>\n<main>\n${from === 0 ? instructions(content) : undefined}`.text
+  for (let i = from; i < upTo; i++) yield ballotPage(content, ballots[i]!, i).text
+  yield '</main>\n</body>\n</html>\n'
+}
+
+function instructions({ election, uuid, question, number, method, ballots, record }: BallotsContent): Html {
+  const all = ballots.length.toLocaleString('en-GB')
+  const steps = [
+    `Check that there are ${all} pages with ballots, numbered from 1.`,
+    ...(method === undefined ? [] : COUNT_BY_HAND[method]),
+  ]
+  return html`<header><p class="kind">Ballots to count by hand</p><h1>${foreign(election)}</h1>
+<h2>${foreign(question)}</h2>
+<p>These are all ${count(ballots.length, 'ballot')} that count, each on a page of its own. \
+The trustees have shuffled them, so their order does not show whose they are. Their numbers are
+those of the result in the public record.</p>
+<ol>${steps.map((step) => html`<li>${step}</li>\n`)}</ol>
+<p>Compare your count with the one that any computer makes from the public record:</p>
+<pre><code>psephos audit election.bel
+psephos count election.bel${number === undefined ? undefined : ` --question ${number}`}</code></pre>
+<p>The record is the file with the SHA-256 <code>${record}</code>. Anybody gets it from any node: <code>psephos export ${uuid} --out election.bel</code></p>
+</header>
+`
+}
+
+const PILES = 'Sort the ballots into a pile for each answer, by the first place. Count each pile.'
+const INVALID =
+  'Put ballots aside that are empty, have two answers in one place, or leave a place out between others.'
+const SUM = 'Read out each ballot, and write its points down for each answer. The greatest sum wins.'
+const GRADES =
+  'For each answer, count how often it has each grade. Go from the best grade to the worse ones until half of the ballots are counted: that is its middle grade. The best one wins.'
+const ROUNDS =
+  'Compare the piles with the votes in round 1 of the count. Then move the ballots as each round of the count says, and compare the piles again.'
+
+/** How people count ballots of each method, in steps. */
+const COUNT_BY_HAND: Readonly<Record<Method, readonly string[]>> = {
+  'instant-runoff': [
+    INVALID,
+    PILES,
+    'If a pile has more than half of all ballots in the piles, its answer wins.',
+    'Otherwise take the smallest pile away, and put each of its ballots on the pile of the next answer that still has one. Put ballots without such an answer aside. Then look again.',
+  ],
+  stv: [INVALID, PILES, ROUNDS],
+  'scottish-stv': ['Put ballots without a first place aside, or with several.', PILES, ROUNDS],
+  schulze: [
+    'For each pair of answers, sort the ballots into two piles, by the answer that has the better place. An answer without a place is behind all others. Count both piles.',
+    'An answer that wins all its pairs is elected. If there is none, psephos count explains what decides.',
+  ],
+  'majority-judgment': [GRADES],
+  'majority-judgment-belenios': [GRADES],
+  borda: ['Give each answer a point for every answer behind it, and half a point for every equal one.', SUM],
+  score: [SUM],
+  approval: ['Count the ballots that name each answer. The greatest number wins.'],
+}
+
+/** Answers on a page in large letters, and in one column. */
+const ROWS_MAX = { large: 12, column: 28 }
+
+function ballotPage(content: BallotsContent, ballot: readonly number[], place: number): Html {
+  const { question, election, ballots } = content
+  const { rows, rest, isByAnswer } = rowsOf(content, ballot)
+  const size = rows.length <= ROWS_MAX.large ? 'large' : rows.length <= ROWS_MAX.column ? 'small' : 'columns'
+  const row = ([mark, names]: Rows['rows'][number]): Html => {
+    const answers = html`<span>${names.map((name, i) => html`${i > 0 ? ' = ' : undefined}${foreign(name)}`)}</span>`
+    const marked = html`<strong>${foreign(mark)}</strong>`
+    return html`<li>${isByAnswer ? [answers, ' ', marked] : [marked, ' ', answers]}</li>\n`
+  }
+  const list = html`<ul class="${size}${isByAnswer ? ' answers' : undefined}">${rows.map(row)}</ul>`
+  return html`<section><h2>Ballot ${(place + 1).toLocaleString('en-GB')} <small>of ${ballots.length.toLocaleString('en-GB')}</small></h2>
+<p class="question">${foreign(question)}</p>
+${rows.length === 0 ? html`<p class="empty">This ballot is empty.</p>` : list}
+${rows.length === 0 || rest.length === 0 ? undefined : html`<p class="rest">Without a place: ${rest.map((name, i) => html`${i > 0 ? ', ' : undefined}${foreign(name)}`)}</p>`}
+<footer>${foreign(election)}</footer></section>
+`
+}
+
+interface Rows {
+  /** A place, grade or number, and the answers that have it. */
+  readonly rows: readonly (readonly [mark: string, names: readonly string[]])[]
+  /** Answers that the ballot does not rank. */
+  readonly rest: readonly string[]
+  /** Whether the rows are the answers in the order of the question, each with its grade or points. */
+  readonly isByAnswer: boolean
+}
+
+function rowsOf({ answers, method, grades = [] }: BallotsContent, ballot: readonly number[]): Rows {
+  const named = answers.map((name, i) => ({ name, number: ballot[i] ?? 0 }))
+  const given = named.filter(({ number }) => number > 0)
+  if (method === 'approval')
+    return { rows: given.map(({ name }) => ['X', [name]]), rest: [], isByAnswer: false }
+  if (method === undefined || method === 'score' || grades.length > 0) {
+    const markOf = (number: number): string => grades[number - 1] ?? String(number)
+    const rows = named.map(({ name, number }) => [number === 0 ? '–' : markOf(number), [name]] as const)
+    return { rows: given.length === 0 ? [] : rows, rest: [], isByAnswer: true }
+  }
+  const places = [...new Set(given.map(({ number }) => number))].sort((one, other) => one - other)
+  return {
+    isByAnswer: false,
+    rows: places.map((place) => [
+      String(place),
+      given.filter(({ number }) => number === place).map(({ name }) => name),
+    ]),
+    rest: named.filter(({ number }) => number === 0).map(({ name }) => name),
+  }
+}
+
+const STYLE = `
+@page { margin: 18mm 16mm; @bottom-right { content: "Page " counter(page); font: 8pt sans-serif; color: #333 } }
+${BASE_STYLE}main { max-width: 46rem; margin: 0 auto; padding: 1.25rem }
+h1, h2, p, li { overflow-wrap: anywhere }
+h1 { font-size: 20pt; line-height: 1.2; margin: .1em 0 .4em }
+h2 { font-size: 14pt; margin: 0 0 .4em }
+.kind { letter-spacing: .04em; text-transform: uppercase; margin: 0; color: #333 }
+header li { margin: .5em 0 }
+code { font: 9pt "Liberation Mono", Consolas, monospace; overflow-wrap: anywhere }
+section { border-top: 1pt dashed #555; padding: 2rem 0; margin-top: 2rem; break-inside: avoid }
+section h2 { font-size: 20pt }
+small, footer, .rest { font-size: 11pt; font-weight: normal; color: #333 }
+.question { font-size: 13pt }
+ul { list-style: none; padding: 0; margin: 1.5em 0 }
+ul li { break-inside: avoid; border-bottom: .5pt solid #999; padding: .25em 0 }
+ul strong { display: inline-block; min-width: 1.6em; margin-inline-end: .6em }
+.answers li { display: flex; justify-content: space-between }
+.answers strong { margin: 0; text-align: end }
+.large { font-size: 20pt }
+.small { font-size: 13pt }
+.columns { font-size: 9.5pt; columns: 2; column-gap: 2em }
+.empty { font-size: 20pt; font-style: italic }
+@media print { main { max-width: none; padding: 0 } section { break-before: page; border: 0; padding: 0; margin: 0 } }
+`

@@ -1,0 +1,144 @@
+/** Writes the reports of elections and polls that a network has certified, with every act and an audit of every ballot. */
+import {
+  type CertifiedExport,
+  type CertifiedPoll,
+  type Client,
+  type ElectionRecords,
+  proofsFileOf,
+} from '../../../client/index.ts'
+import type { ByteSource } from '../../../core/election/index.ts'
+import { fetchArchive } from '../audit/export.ts'
+import { sourceOfShared } from '../audit/file-source.ts'
+import { writeProofs } from '../audit/proofs.ts'
+import { type TemporaryFile, withTemporaryFile } from '../audit/temporary-file.ts'
+import { type AuditSummary, timedAudit } from '../audit/timed-audit.ts'
+import { problemOf } from '../audit/verify.ts'
+import { OfficeError, orFail } from '../error.ts'
+import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../files.ts'
+import type { Connection } from '../network.ts'
+import { type Desk, partOf } from '../prompter.ts'
+import { descriptionWarnings } from '../records/poll-text.ts'
+import { archiveFacts } from './archive.ts'
+import type { ReportContent } from './figures.ts'
+import { reportPage } from './page.ts'
+import { pollPage } from './poll-page.ts'
+
+interface CertifiedContent extends ReportContent {
+  readonly chain: NonNullable<ReportContent['chain']>
+  /** Undefined before the opening. */
+  readonly summary?: AuditSummary
+}
+
+type Network = Pick<Connection, 'client' | 'trust'>
+
+/** Writes the report of an election. If the audit finds a problem, the report says so. */
+export async function reportElection(
+  uuid: string,
+  file: string,
+  network: Network,
+  desk: Desk,
+): Promise<CertifiedContent> {
+  await requireFree(file)
+  const content = await contentOf(uuid, network, desk)
+  await writeNewFile(file, reportPage(content), 0o644)
+  return content
+}
+
+/**
+ * Writes the report of an election, and the archive that the report describes with its proofs. All replace earlier
+ * files.
+ */
+export async function keepRecord(
+  uuid: string,
+  files: { readonly report: string; readonly archive: string },
+  network: Network,
+  desk: Desk,
+): Promise<CertifiedContent> {
+  const content = await contentOf(uuid, network, desk, (archive) => copyTo(files.archive, archive))
+  await writeProofs(files.archive, proofsFileOf(content.chain.records.read.record))
+  await replaceFile(files.report, reportPage(content))
+  return content
+}
+
+/** Bytes that are copied at a time. */
+const PIECE_BYTES: number = 1024 * 1024
+
+async function copyTo(path: string, archive: ByteSource): Promise<void> {
+  await replaceFileBy(path, async (draft) => {
+    for (let at = 0; at < archive.length; at += PIECE_BYTES)
+      await draft.write(archive.read(at, Math.min(PIECE_BYTES, archive.length - at)))
+  })
+}
+
+/** Writes the report of a poll. Returns the first problem that an audit finds. */
+export async function reportPoll(
+  poll: CertifiedPoll,
+  file: string,
+  network: Network,
+  desk: Desk,
+): Promise<{ readonly problem?: string }> {
+  await requireFree(file)
+  const contents: ReportContent[] = []
+  for (const { name, read } of poll.electorates) {
+    desk.progress(`${name}:`)
+    contents.push(await contentOf(read.record.draft.uuid, network, desk))
+  }
+  const names = poll.electorates.map(({ name }) => name)
+  const warnings = descriptionWarnings(poll)
+  await writeNewFile(file, pollPage({ id: poll.id, name: poll.name, names, contents, warnings }), 0o644)
+  const [problem] = contents.flatMap(({ problem }, i) =>
+    problem === undefined ? [] : `${names[i]}: ${problem}`,
+  )
+  return problem === undefined ? {} : { problem }
+}
+
+/** Reads and audits an election. `keep` gets the archive before it is removed. */
+function contentOf(
+  uuid: string,
+  { client, trust }: Network,
+  desk: Desk,
+  keep?: (archive: ByteSource) => Promise<void>,
+): Promise<CertifiedContent> {
+  return withTemporaryFile(async (archive) => {
+    desk.progress('fetching the acts and the public record of the election, and verifying them')
+    const { records, certified } = await readAtOnce(client, uuid, archive, partOf(desk, 0, 0.5))
+    const chain = { records, trust }
+    if (certified === undefined) return { chain }
+    const proofs = proofsFileOf(certified.record)
+    const audit = await timedAudit(archive.shared(), partOf(desk, 0.5, 1), undefined, desk.signal(), {
+      proofs,
+    })
+    const problem = problemOf(certified, audit)
+    const source = sourceOfShared(archive.shared())
+    const facts = archiveFacts(source)
+    await keep?.(source)
+    const board = { facts, audit: audit.report }
+    return { chain, board, summary: audit.summary, ...(problem === undefined ? {} : { problem }) }
+  })
+}
+
+/** More often than an election changes its state while it is read. */
+const TRIES_MAX = 5
+
+/** Reads the acts of an election, and writes the archive of the same state to a file. There is no archive before the opening. */
+async function readAtOnce(
+  client: Client,
+  uuid: string,
+  archive: TemporaryFile,
+  desk: Desk,
+): Promise<{ readonly records: ElectionRecords; readonly certified?: CertifiedExport }> {
+  for (let tries = 0; tries < TRIES_MAX; tries++) {
+    const records = orFail(await client.records(uuid))
+    const { record } = records.read
+    if (record.board === undefined) return { records }
+    await archive.restart()
+    const certified = await fetchArchive(client, uuid, archive, desk)
+    const { phase, decryptions } = certified.record
+    if (phase !== record.phase || decryptions.length !== record.decryptions.length) continue
+    // More ballots may have arrived in between, so the report uses the record that belongs to the archive.
+    const { height, time } = certified
+    const read = { ...records.read, record: certified.record, height, time }
+    return { records: { ...records, read }, certified }
+  }
+  throw new OfficeError('untrusted-answer', 'the peers have different states; try again, or name others')
+}

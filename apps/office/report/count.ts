@@ -1,0 +1,80 @@
+/** The explained count of rankings or grades, as HTML for reports and for the pages of the desk. */
+import {
+  type CountPart,
+  explainNumbers,
+  type Numbers,
+  type PicturePart,
+  PLAIN_ENGLISH,
+  type TablePart,
+} from '../../../client/counting/index.ts'
+import { exchangeIn, type NumbersQuestion } from '../../../core/election/any/index.ts'
+import { foreign, type Html, html } from '../html.ts'
+
+/** Counts the ballots for a question, and explains the result. `hasPaper` is undefined if only an archive is known. */
+export function countHtml(question: NumbersQuestion, ballots: Numbers, hasPaper: boolean | undefined): Html {
+  const apart =
+    hasPaper === undefined && exchangeIn([question]) === undefined
+      ? html`<p>${PLAIN_ENGLISH.texts.paperUnknown}</p>`
+      : undefined
+  const explanation = partsHtml(explainNumbers(question, ballots, PLAIN_ENGLISH, hasPaper))
+  return html`<h3>${foreign(question.question)}</h3>${explanation}${apart}`
+}
+
+/** Formats an explanation in any language. */
+export function partsHtml(parts: readonly CountPart[]): Html {
+  return html`${parts.map(partHtml)}`
+}
+
+function partHtml(part: CountPart): Html {
+  if (part.kind === 'table') return html`${dividedTable(part)}`
+  if (part.kind === 'picture') return pictureHtml(part)
+  return html`${part.lines.map((line) => html`<p>${part.isResult ? html`<strong>${line}</strong>` : line}</p>`)}`
+}
+
+/** Columns of numbers that fit on a page. */
+const COLUMNS_MAX = 8
+
+/** Divides a table that is too wide for paper into several ones. Each of them has the columns of text. */
+function dividedTable({ caption, head, rows, texts }: TablePart): readonly Html[] {
+  const tables: Html[] = []
+  for (let from = texts; from < head.length || tables.length === 0; from += COLUMNS_MAX) {
+    const of = <T>(cells: readonly T[]): readonly T[] => [
+      ...cells.slice(0, texts),
+      ...cells.slice(from, from + COLUMNS_MAX),
+    ]
+    const kind = (i: number): Html | undefined => (i < texts ? undefined : html` class="number"`)
+    const heads = of(head).map((name, i) => html`<th scope="col"${kind(i)}>${name}</th>`)
+    const body = rows.map(
+      (row) =>
+        html`<tr>${of(row).map((cell, i) => html`<td${kind(i)}>${i < texts ? foreign(cell) : cell}</td>`)}</tr>`,
+    )
+    tables.push(
+      html`<table class="count"><caption>${caption}</caption><thead><tr>${heads}</tr></thead><tbody>${body}</tbody></table>`,
+    )
+  }
+  return tables
+}
+
+/** A bar for each answer, darkest for the best grade, with the grades' numbers in it. A line marks the middle. */
+function pictureHtml({ caption, rows }: PicturePart): Html {
+  const bars = rows.map(({ answer, counts }) => {
+    const all = counts.reduce((sum, count) => sum + count, 0)
+    let at = 0
+    const parts = counts.flatMap((count, i) => {
+      const [x, width] = [at, (100 * count) / all]
+      at += width
+      if (count === 0) return []
+      const shade = (0.45 * (counts.length - i)) / counts.length
+      const number =
+        width < NUMBERED_MIN ? undefined : html`<text x="${x + width / 2}%" y="14">${i + 1}</text>`
+      return [
+        html`<rect x="${x}%" width="${width}%" height="20" fill-opacity="${shade.toFixed(2)}"></rect>${number}`,
+      ]
+    })
+    return html`<tr><th scope="row">${foreign(answer)}</th><td class="bar"><svg class="grades" width="100%" height="20" aria-hidden="true">${parts}<line x1="50%" x2="50%" y2="20"></line></svg></td></tr>`
+  })
+  return html`<table class="count"><caption>${caption}</caption><tbody>${bars}</tbody></table>`
+}
+
+/** Percent of a bar that have room for a number. */
+const NUMBERED_MIN = 5

@@ -1,0 +1,45 @@
+/** Writes the ballots of a ranked or graded question for people who count by hand, from the public record of an election, which is audited first. */
+import { auditFile } from '../audit/audit-file.ts'
+import { requireSound } from '../audit/sound.ts'
+import { readArchivedRankings } from '../counting/archive.ts'
+import { ofFile } from '../error.ts'
+import { readInput, requireFree, writeStacks } from '../files.ts'
+import { ARCHIVE_BYTES_MAX, BALLOTS_IN_FILE_MAX } from '../limits.ts'
+import type { Desk } from '../prompter.ts'
+import { archiveFacts } from './archive.ts'
+import { type BallotsContent, ballotsFile } from './ballots-page.ts'
+
+export interface PrintOptions {
+  readonly out: string
+  /** The number of the question, from 1. It need not be given if only one is ranked or graded. */
+  readonly question?: number
+}
+
+export interface PrintedBallots extends BallotsContent {
+  readonly files: readonly string[]
+}
+
+/** Writes the ballots, each on a page of its own, in files of at most {@link BALLOTS_IN_FILE_MAX}. */
+export async function printBallots(
+  file: string,
+  { out, question }: PrintOptions,
+  desk: Desk,
+): Promise<PrintedBallots> {
+  await requireFree(out)
+  const { report } = await auditFile(file, {}, desk)
+  requireSound(file, report)
+  const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
+  const { title = '', answers, ballots, grades, method } = ofFile(file, readArchivedRankings(bytes, question))
+  const content: BallotsContent = {
+    ...{ election: report.name, uuid: report.election, question: title, answers, ballots },
+    ...(question !== undefined && { number: question }),
+    ...(grades !== undefined && { grades }),
+    ...(method !== undefined && { method }),
+    record: archiveFacts(bytes).hash,
+  }
+  const size = { pages: ballots.length, most: BALLOTS_IN_FILE_MAX }
+  return {
+    ...content,
+    files: await writeStacks(out, size, (from, upTo) => ballotsFile(content, from, upTo), 0o644),
+  }
+}

@@ -1,0 +1,56 @@
+/**
+ * What a single party can do in an older protocol version, because only other rules of the ledger prevent it.
+ * `psephos status`, the draft command and the clerk's desk all show this list.
+ */
+import type { CertifiedGovernance } from '../../client/index.ts'
+import { NEWEST_VERSION } from '../../core/ledger/index.ts'
+
+export type Risk = 'decryption' | 'replays' | 'paperTotals' | 'limits'
+
+/** Each risk in words, and the first version without it. */
+const RISKS: Readonly<Record<Risk, { readonly endsWith: number; readonly text: string }>> = {
+  decryption: {
+    endsWith: 4,
+    text:
+      'one trustee can falsify a decryption, ' +
+      'and so choose the result of a ranking, spoil an exchange or block a result',
+  },
+  replays: {
+    endsWith: 4,
+    text:
+      'a stranger can send old parts and signatures of a roll, ' +
+      'shuffles and motions again, and so undo or delay them',
+  },
+  paperTotals: {
+    endsWith: 4,
+    text: 'one registrar can undo totals of paper ballots on which the registrars had agreed',
+  },
+  limits: {
+    endsWith: 4,
+    text: 'limits on drafts and ballots hold only as long as the pools of all validators keep them',
+  },
+}
+
+/** Returns the risks of a protocol version, the gravest first. */
+export function risksOf(version: number): readonly Risk[] {
+  return (Object.keys(RISKS) as Risk[]).filter((risk) => version < RISKS[risk].endsWith)
+}
+
+/** Says what is at risk in a protocol version and what to do, on several lines. Undefined if nothing is. */
+export function risksText(version: number): string | undefined {
+  const risks = risksOf(version)
+  if (risks.length === 0) return undefined
+  const steps = NEWEST_VERSION - version > 1 ? ', one version at a time' : ''
+  return [
+    `this network has protocol version ${version}, in which:`,
+    ...risks.map((risk) => `  - ${RISKS[risk].text}`),
+    `Ask its validators to upgrade to version ${NEWEST_VERSION}${steps}, ` +
+      'before the next election opens (psephos governance --help).',
+  ].join('\n')
+}
+
+/** Returns the protocol version of the block that certifies an answer. */
+export function versionIn({ governance, height }: CertifiedGovernance): number {
+  const { upgrade, version } = governance
+  return upgrade !== undefined && height >= upgrade.from ? upgrade.version : version
+}

@@ -1,0 +1,71 @@
+/** Reads the description of a network from a web address where a node serves its pages, such as `https://vote.athens.example/`. */
+import { parsePageAddress } from '../../client/index.ts'
+import { isWebAddress } from '../../network/index.ts'
+import { GENESIS_FILE, parseSite, SITE_FILE, type Site } from '../../node/web/index.ts'
+import { OfficeError, orFail } from './error.ts'
+import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from './limits.ts'
+
+/** What a site says of its network. None of it is trusted before a person has compared the network id. */
+export interface FoundSite {
+  /** The address of the site, with `/` at its end. */
+  readonly address: string
+  readonly genesis: Uint8Array
+  /** Web addresses of nodes, those of the site first. */
+  readonly peers: readonly string[]
+  readonly office?: Site['office']
+}
+
+/** Reads the site at an address that a person typed. `https://` may be missing. */
+export async function readSite(typed: string, signal: AbortSignal): Promise<FoundSite> {
+  const text = typed.trim()
+  const address = orFail(parsePageAddress(/^\w+:\/\//.test(text) ? text : `https://${text}`))
+  const limit = AbortSignal.any([signal, AbortSignal.timeout(SITE_TIMEOUT_MS)])
+  const file = (name: string, bytesMax: number): Promise<Uint8Array> =>
+    fetchFile(new URL(name, address), bytesMax, limit)
+  const site = siteIn(await file(SITE_FILE, SITE_BYTES_MAX))
+  if (site === undefined) throw notASite(address)
+  const peers = site.hosts.map((host) => new URL(host, address).href).filter(isWebAddress)
+  return {
+    address,
+    genesis: await file(GENESIS_FILE, GENESIS_BYTES_MAX),
+    peers: [...new Set([address, ...peers])],
+    office: site.office,
+  }
+}
+
+function siteIn(bytes: Uint8Array): Site | undefined {
+  try {
+    return parseSite(JSON.parse(new TextDecoder().decode(bytes)))
+  } catch {
+    return undefined
+  }
+}
+
+function notASite(address: string): OfficeError {
+  return new OfficeError(
+    'site-invalid',
+    `${address} answers, but it is not the address of a psephos voting page; compare it with a voter's letter, or ask the institution that runs the page`,
+  )
+}
+
+async function fetchFile(url: URL, bytesMax: number, signal: AbortSignal): Promise<Uint8Array> {
+  try {
+    const response = await fetch(url, { signal })
+    if (!response.ok || response.body === null) throw notASite(new URL('./', url).href)
+    const pieces: Uint8Array[] = []
+    let length = 0
+    for await (const piece of response.body) {
+      length += piece.length
+      if (length > bytesMax) throw notASite(new URL('./', url).href)
+      pieces.push(piece)
+    }
+    return new Uint8Array(Buffer.concat(pieces))
+  } catch (error) {
+    if (error instanceof OfficeError) throw error
+    throw new OfficeError(
+      'site-unreachable',
+      `${url.host} does not answer; check the address and this machine's connection to the internet`,
+      error,
+    )
+  }
+}

@@ -1,0 +1,91 @@
+/** Formats values as text for people, in columns of equal width, and as JSON. */
+import { assert, calendarTime, toHex } from '../../core/base/index.ts'
+import type { Counts } from '../../core/election/index.ts'
+
+/** Encodes a value as JSON, with each bigint as an integer. All of them are far below 2^53. */
+export function toJson(value: object): string {
+  return JSON.stringify(value, (_key, item: unknown) => (typeof item === 'bigint' ? toInteger(item) : item))
+}
+
+export function toInteger(value: bigint): number {
+  assert(value <= BigInt(Number.MAX_SAFE_INTEGER), 'counts and weights stay below 2^53')
+  return Number(value)
+}
+
+export function toIntegers(counts: Counts): readonly (readonly number[])[] {
+  return counts.map((row) => row.map(toInteger))
+}
+
+/** Replaces control characters, except new lines and tabs. */
+export function printable(text: string): string {
+  return text.replace(/[^\P{C}\n\t]/gu, '�')
+}
+
+/**
+ * Formats a text that others chose, or a line that contains one, for a terminal. After a line break, or after
+ * blanks up to the end of the line, the rest of the text would look like a sentence of psephos.
+ */
+export function oneLine(text: string): string {
+  return printable(text.replace(/(?<=\S)\s{4,}|[\n\t\u2028\u2029]/g, ' '))
+}
+
+type Cell = string | number | bigint
+
+/** Formats rows as a table with a heading and a rule. Columns of numbers are aligned to the right. */
+export function table(rows: readonly (readonly Cell[])[]): string {
+  const [head = [], ...body] = columns(rows, rows.slice(1))
+  const rule = widthsOf(rows.map((row) => row.map(cellText))).map((width) => '-'.repeat(width))
+  return [head, rule.join('  '), ...body].join('\n')
+}
+
+/** Formats pairs of a term and its value, one per line. */
+export function pairs(rows: readonly (readonly [string, string])[]): string {
+  return columns(rows, rows).join('\n')
+}
+
+/** Aligns rows in columns. A column is aligned to the right if no cell of it in `body` is a string. */
+function columns(rows: readonly (readonly Cell[])[], body: readonly (readonly Cell[])[]): readonly string[] {
+  const widths = widthsOf(rows.map((row) => row.map(cellText)))
+  const isRight = widths.map((_, i) => body.every((row) => typeof row[i] !== 'string'))
+  return rows.map((row) =>
+    row
+      .map((cell, i) => {
+        const text = cellText(cell)
+        const space = ' '.repeat((widths[i] ?? 0) - [...text].length)
+        return isRight[i] ? space + text : text + space
+      })
+      .join('  ')
+      .trimEnd(),
+  )
+}
+
+function cellText(cell: Cell): string {
+  return oneLine(String(cell))
+}
+
+function widthsOf(rows: readonly (readonly string[])[]): readonly number[] {
+  const widths: number[] = []
+  for (const row of rows)
+    for (const [i, text] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, [...text].length)
+  return widths
+}
+
+/** Puts two spaces before each line that is not empty. */
+export function indent(text: string): string {
+  return text.replace(/^(?=.)/gm, '  ')
+}
+
+export function isoTime(ms: number): string {
+  return new Date(calendarTime(ms)).toISOString()
+}
+
+/** Writes a number with its noun, such as `1 ballot` or `2 ballots`. */
+export function count(number: number, noun: string): string {
+  return `${number} ${noun}${number === 1 ? '' : 's'}`
+}
+
+/** Formats the network id as sixteen groups of four digits in two lines, so that people can read it to each other. */
+export function idText(networkId: Uint8Array): string {
+  const groups = toHex(networkId).match(/.{4}/g) ?? []
+  return [groups.slice(0, 8), groups.slice(8)].map((line) => line.join(' ')).join('\n')
+}

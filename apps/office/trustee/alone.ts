@@ -1,0 +1,167 @@
+/**
+ * Runs the trustee of a home without a validator (`psephos trustee run`), with data from peers. It holds the lock of the home's database, as a daemon does, so
+ * only one process runs in a home. A second database has the newest verified head. A new validator set needs signatures of a quorum of the known one (T22).
+ */
+import { mkdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import {
+  type Connection,
+  clientOf,
+  connect,
+  createClientTransport,
+  createRecount,
+  PsephosError,
+} from '../../../client/index.ts'
+import { isWebSocket } from '../../../network/multiaddrs.ts'
+import { systemClock, type Timer } from '../../../node/clock.ts'
+import { NodeError } from '../../../node/error.ts'
+import { dataPaths, type Home, homeKeyFiles } from '../../../node/home/home.ts'
+import { inForce } from '../../../node/home/settings.ts'
+import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { trusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
+import { createLifetime, type Lifetime, nodeError, stopWith, throwNodeError } from '../../../node/lifetime.ts'
+import { LIGHT_SYNC_MS } from '../../../node/limits.ts'
+import type { Logger } from '../../../node/log.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { mixOnThread, shuffleCheck } from '../../../node/trustee/mixer.ts'
+import { Trustee } from '../../../node/trustee/trustee.ts'
+import { createVerifierPool } from '../../../node/verifier/verifier-pool.ts'
+import { type Database, openLevelDatabase } from '../../../storage/index.ts'
+import { createClientBoard } from './client-board.ts'
+
+interface Options {
+  readonly home: Home
+  /** Multiaddrs of at least two peers, unless the network has only one validator. */
+  readonly peers: readonly string[]
+  readonly pollMs: number
+  readonly logger: Logger
+  readonly signal?: AbortSignal
+}
+
+interface TrusteeProcess extends Pick<Lifetime, 'stop' | 'done'> {
+  readonly publicKey: Uint8Array
+}
+
+/** Runs the trustee of a home until the signal is aborted or `stop` is called. Rejects with a `NodeError` if it cannot start. */
+export async function startTrustee(given: Options): Promise<TrusteeProcess> {
+  const { home, peers } = given
+  const options = { ...given, logger: given.logger.child({ trustee: home.settings.name }) }
+  const seed = home.keys.trusteeSeed
+  if (seed === undefined)
+    throw new NodeError(
+      'key-missing',
+      `there is no ${homeKeyFiles(home.directory).trusteeSeed.path}: this is not the home of a trustee`,
+    )
+  const names = new Set(peers.map((address) => /\/p2p\/([^/]+)$/.exec(address)?.[1] ?? address))
+  if (names.size < Math.min(2, home.genesis.validators.length))
+    throw new NodeError(
+      'too-few-peers',
+      `a trustee reads from at least two peers, and ${names.size === 1 ? 'only one is' : 'none is'} known; name more with --peer, or in node.yaml`,
+    )
+  const { data, database } = dataPaths(home.directory)
+  await mkdir(data, { recursive: true, mode: 0o700 })
+  const lock = await openLevelDatabase(database).catch(throwNodeError)
+  try {
+    return await run(options, seed, lock, await connectTo(options, join(data, 'light')))
+  } catch (error) {
+    await lock.close().catch(() => undefined)
+    throw nodeError(error)
+  }
+}
+
+function connectTo({ home, peers, logger }: Options, path: string): Promise<Connection> {
+  const { genesis, networkId } = home
+  return connect(
+    {
+      trust: { genesis, networkId },
+      peers,
+      rotates: true,
+      overlap: 'quorum',
+      canDial: (address) => !isWebSocket(address),
+    },
+    {
+      // Uses a new peer id for each run. The home's peer id belongs to a daemon, and peers need not know who sends the requests.
+      createTransport: createClientTransport,
+      openDatabase: () => openLevelDatabase(path),
+      onWarning: (warning) => logger.warn('a peer', { warning }),
+    },
+  ).catch((error: unknown) => {
+    if (!(error instanceof PsephosError)) throw error
+    throw new NodeError('storage-damaged', `${path}: ${error.message}`)
+  })
+}
+
+async function run(
+  { home, peers, pollMs, logger, signal }: Options,
+  seed: Uint8Array,
+  lock: Database,
+  connection: Connection,
+): Promise<TrusteeProcess> {
+  const { reader, transport } = connection
+  const clock = systemClock
+  const publicKey = trusteePublicKey(seed)
+  let closing: Promise<void> | undefined
+  /** Stops in the reverse order of starting, with one exception: the transport stops before the trustee, to end requests to peers that do not answer. */
+  const close = async (): Promise<void> => {
+    stopPolling()
+    stopFollowing()
+    const stopped = trustee.stop()
+    await transport.stop()
+    await stopped
+    await followed
+    await connection.close()
+    await lock.close()
+    logger.info('stopped')
+  }
+  const closeOnce = (): Promise<void> => {
+    closing ??= close()
+    return closing
+  }
+  const lifetime = createLifetime('trustee', closeOnce, { logger })
+  const onFailure = lifetime.fail
+  const client = clientOf(reader)
+  const { verifierThreads: threads, trusteeMinVoters: minVoters = 0 } = inForce(home.settings)
+  const startVerifier = () => createVerifierPool({ threads, logger, onFailure })
+  const board = createClientBoard(publicKey, {
+    client,
+    clock,
+    checkTally: createRecount({
+      ...{ networkId: home.networkId, transport, peers, client, clock, startVerifier },
+      checkShuffle: shuffleCheck(mixOnThread),
+    }),
+    onPeers: (areThere, reason) => {
+      if (closing !== undefined) return
+      if (areThere) logger.info('peers answer again')
+      else logger.warn('no peer answers; trying again', { reason })
+    },
+  })
+  const decryptions = openDecryptions(home.directory)
+  const trustee = new Trustee(
+    { networkId: home.networkId, seed, minVoters },
+    { clock, random: systemRandom, board, decryptions, logger, onFailure },
+  )
+  const stopPolling = every(pollMs, () => trustee.look())
+  let followed: Promise<unknown> = Promise.resolve()
+  /** Stores the newest head, so that a restart continues from there. Errors are ignored here, because the next read reports a fork. */
+  const follow = (): void => {
+    followed = followed.then(() => client.light.sync()).catch(() => undefined)
+  }
+  const stopFollowing = every(LIGHT_SYNC_MS, follow)
+  follow()
+  trustee.start()
+  logger.info('started', { peers: peers.length })
+  await stopWith(signal, lifetime)
+  return { publicKey, stop: lifetime.stop, done: lifetime.done }
+}
+
+function every(ms: number, action: () => void): () => void {
+  let timer: Timer
+  const wind = (): void => {
+    timer = systemClock.setTimer(ms, () => {
+      wind()
+      action()
+    })
+  }
+  wind()
+  return () => timer.cancel()
+}

@@ -1,0 +1,280 @@
+/**
+ * The board of a trustee without a validator. It reads from two peers at a time, other ones for each request (T24), and accepts only data that a quorum
+ * certified. So peers can delay the trustee but not mislead it. It recounts the tally itself (`recount.ts`, T22).
+ *
+ * Lists of elections may come from a peer that is behind. So the trustee reads its own elections in every pass, whatever the lists contain, until it is
+ * certified that they are over. Of a long list it reads only the end in most passes. Administrators take turns, and
+ * each has its own lanes (`reads.ts`), so the many or large drafts of one do not hide those of another.
+ */
+
+import {
+  type CertifiedElection,
+  type Client,
+  type ClientError,
+  ELECTIONS_PIECE_MIN,
+  fateOf,
+} from '../../../client/index.ts'
+import { assert, equalBytes, RecentMap, toHex } from '../../../core/base/index.ts'
+import { exchangeUuid } from '../../../core/election/any/index.ts'
+import {
+  allTrustees,
+  decodeTransaction,
+  type ElectionRecord,
+  isLastCounting,
+} from '../../../core/ledger/index.ts'
+import type { Clock } from '../../../node/clock.ts'
+import { NodeError } from '../../../node/error.ts'
+import {
+  MAX_KNOWN_EXCHANGES,
+  MAX_NEW_READS,
+  MAX_OWN_READS,
+  MAX_SETTLED_ELECTIONS,
+  MAX_TRANSACTION_QUESTIONS,
+  WHOLE_LIST_PASSES,
+} from '../../../node/limits.ts'
+import type { OpenBatch, TrusteeBoard } from '../../../node/trustee/board.ts'
+import { byTurns } from '../../../node/trustee/turns.ts'
+import { type Read, Reads } from './reads.ts'
+
+interface Dependencies {
+  readonly client: Pick<Client, 'elections' | 'election' | 'transaction' | 'submit'>
+  /** Only used to schedule reads. */
+  readonly clock: Pick<Clock, 'now' | 'setTimer'>
+  readonly checkTally: TrusteeBoard['checkTally']
+  /** Called once when no peer answers any more, with the reason, and once when a peer answers again. */
+  readonly onPeers: (areThere: boolean, reason: string) => void
+}
+
+export function createClientBoard(
+  publicKey: Uint8Array,
+  { client, clock, onPeers, checkTally }: Dependencies,
+): TrusteeBoard {
+  /** This trustee's elections that are not over, each as read at the greatest height. */
+  const own = new Map<string, CertifiedElection>()
+  /** Whether these elections got their roll from an exchange. Then registrars can strike off tickets at any time until the closing. */
+  const hasExchange = new Map<string, boolean>()
+  const settled = new RecentMap<true>(MAX_SETTLED_ELECTIONS)
+  /** The administrators of the listed live elections that were not read yet. */
+  const unread = new Map<string, string>()
+  const list = listInPasses(client)
+  const [ownReads, newReads] = [new Reads(clock), new Reads(clock)]
+  const [exchangeReads, batchReads] = [new Reads(clock), new Reads(clock)]
+  const takeOwn = inTurn(MAX_OWN_READS, ownReads)
+  const takeNew = inTurn(MAX_NEW_READS, newReads)
+  let areThere = true
+
+  const tell = (now: boolean, reason: string): void => {
+    if (now !== areThere) onPeers(now, reason)
+    areThere = now
+  }
+
+  /** Whether no peer answers now. Throws for a fork or an outdated release, because the trustee must then stop. All other errors are temporary. */
+  const isAlone = (error: ClientError): boolean => {
+    if (error.code === 'fork' || error.code === 'upgrade-needed')
+      throw new NodeError(error.code, error.detail)
+    if (error.code === 'unknown-election') return false
+    tell(false, error.detail)
+    return true
+  }
+
+  const keep = (read: CertifiedElection): void => {
+    const { draft, phase } = read.record
+    unread.delete(draft.uuid)
+    const isOurs = allTrustees(draft).some((trustee) => equalBytes(trustee.publicKey, publicKey))
+    if (!isOurs || isOver(phase)) {
+      own.delete(draft.uuid)
+      settled.set(draft.uuid, true)
+    } else if (!settled.has(draft.uuid) && (own.get(draft.uuid)?.height ?? -1) <= read.height)
+      own.set(draft.uuid, read)
+  }
+
+  /** Reads the elections that may have changed. Returns false if no peer answers. */
+  const look = async (): Promise<boolean> => {
+    const listed = await list()
+    if (!listed.ok) return !isAlone(listed.error)
+    const { elections, administrators = [] } = listed.value
+    for (const [i, { uuid, phase }] of elections.entries())
+      if (isOver(phase)) unread.delete(uuid)
+      else if (!own.has(uuid) && !settled.has(uuid)) unread.set(uuid, administrators[i] ?? '')
+    const wanted = new Set(elections.filter(({ phase }) => mayHaveDuty(phase)).map(({ uuid }) => uuid))
+    const known = [...own.values()].filter(
+      ({ record: { phase, draft } }) =>
+        mayHaveDuty(phase) ||
+        wanted.has(draft.uuid) ||
+        clock.now() >= draft.closesAt ||
+        hasExchange.get(draft.uuid) === true,
+    )
+    const owners = new Map(known.map(({ record }) => [record.draft.uuid, toHex(record.administrator)]))
+    const readsOf = (uuids: readonly string[], of: ReadonlyMap<string, string>): Read[] =>
+      uuids.map((uuid) => ({ administrator: of.get(uuid)!, read: () => readElection(uuid) }))
+    return (
+      (await ownReads.run(readsOf(takeOwn(owners), owners))) &&
+      (await newReads.run(readsOf(takeNew(unread), unread))) &&
+      (await lookForExchanges())
+    )
+  }
+
+  const readElection = async (uuid: string): Promise<boolean> => {
+    const read = await client.election(uuid)
+    if (read.ok) keep(read.value)
+    return read.ok || !isAlone(read.error)
+  }
+
+  const ownRecords = (): ElectionRecord[] => [...own.values()].map(({ record }) => record)
+
+  /** Learns which elections got their roll from an exchange. No exchange can be added once the roll is there. */
+  const lookForExchanges = (): Promise<boolean> => {
+    for (const uuid of hasExchange.keys()) if (!own.has(uuid)) hasExchange.delete(uuid)
+    const unknown = ownRecords().filter(
+      ({ roll, phase, draft }) => roll !== undefined && !mayHaveDuty(phase) && !hasExchange.has(draft.uuid),
+    )
+    return exchangeReads.run(
+      readsFor(unknown, async ({ draft: { uuid } }) => {
+        const first = await client.election(exchangeUuid(uuid, 0))
+        if (!first.ok && isAlone(first.error)) return false
+        hasExchange.set(uuid, first.ok)
+        return true
+      }),
+    )
+  }
+
+  /** Exchanges that have a result, which never changes. */
+  const exchanges = new RecentMap<CertifiedElection>(MAX_KNOWN_EXCHANGES)
+  const readExchange = async (uuid: string): Promise<CertifiedElection | undefined> => {
+    const known = exchanges.get(uuid)
+    if (known !== undefined) return known
+    const read = await client.election(uuid)
+    if (!read.ok) isAlone(read.error)
+    // Peers that are behind show the exchange without its result.
+    if (!read.ok || read.value.record.phase !== 'tallied') return undefined
+    exchanges.set(uuid, read.value)
+    return read.value
+  }
+  /** Whether exchanges count, which never changes. */
+  const counting = new RecentMap<boolean>(MAX_KNOWN_EXCHANGES)
+  const readCounting = async (election: ElectionRecord, last: number): Promise<boolean | undefined> => {
+    const uuidOf = (number: number): string => exchangeUuid(election.draft.uuid, number)
+    const known = counting.get(uuidOf(last))
+    if (known !== undefined) return known
+    const numbered: CertifiedElection[] = []
+    while (numbered.length <= last) {
+      const read = await client.election(uuidOf(numbered.length))
+      if (!read.ok) return undefined
+      numbered.push(read.value)
+    }
+    const isCounting = isLastCounting(election, numbered)
+    counting.set(uuidOf(last), isCounting)
+    return isCounting
+  }
+  /** What was read about the exchanges of the open batches, by their ids. */
+  const ofBatches = new Map<string, Pick<OpenBatch, 'exchange' | 'isCounting'>>()
+  const readBatches = async (election: ElectionRecord): Promise<boolean> => {
+    for (const { batch, uuid } of batchesOf(election)) {
+      if (ofBatches.has(uuid)) continue
+      const exchange = await readExchange(uuid)
+      const isCounting = exchange && (await readCounting(election, batch.exchange))
+      if (exchange !== undefined && isCounting !== undefined) ofBatches.set(uuid, { exchange, isCounting })
+    }
+    return true
+  }
+
+  return {
+    elections: async () => {
+      // If no peer answers, the trustee continues with the elections that were certified earlier.
+      if (await look()) tell(true, '')
+      return [...own.values()].filter(({ record }) => mayHaveDuty(record.phase))
+    },
+    resting: () => ownRecords().filter(({ phase }) => phase !== 'draft'),
+    batches: async () => {
+      const elections = ownRecords().filter((election) => batchesOf(election).length > 0)
+      await batchReads.run(readsFor(elections, readBatches))
+      const open = ownRecords().flatMap(batchesOf)
+      const needed = new Set(open.map(({ uuid }) => uuid))
+      for (const uuid of ofBatches.keys()) if (!needed.has(uuid)) ofBatches.delete(uuid)
+      return open.flatMap(({ election, batch, uuid }) => {
+        const read = ofBatches.get(uuid)
+        return read === undefined ? [] : [{ election, batch, ...read }]
+      })
+    },
+    checkTally,
+    transaction: async (id) => {
+      // Some peers may be one block behind the peer that named the transaction. Each question goes to different peers.
+      for (let question = 0; question < MAX_TRANSACTION_QUESTIONS; question++) {
+        const read = await client.transaction(id)
+        if (!read.ok) return undefined
+        if (read.value !== undefined) return read.value
+      }
+      return undefined
+    },
+    submit: async (bytes) => {
+      const decoded = decodeTransaction(bytes)
+      assert(decoded.ok, 'a trustee hands in what it has encoded')
+      const submitted = await client.submit([decoded.value])
+      if (!submitted.ok) return submitted.error
+      const { takenBy, refusals } = fateOf(submitted.value, 0)
+      if (takenBy.length > 0) return { code: 'accepted', detail: '' }
+      return (
+        refusals.find(({ code }) => code !== 'busy') ?? { code: 'busy', detail: 'all peers are too busy' }
+      )
+    },
+    // It is unknown whether the peers' pools still have the transaction. The trustee submits it again after a while.
+    isWaiting: () => false,
+  }
+}
+
+function readsFor(
+  elections: readonly ElectionRecord[],
+  read: (election: ElectionRecord) => Promise<boolean>,
+): Read[] {
+  return elections.map((one) => ({ administrator: toHex(one.administrator), read: () => read(one) }))
+}
+
+/** The open batches of an election, each with the id of its exchange. */
+function batchesOf(election: ElectionRecord): (Pick<OpenBatch, 'election' | 'batch'> & { uuid: string })[] {
+  const { draft, tickets } = election
+  return (tickets?.open ?? []).map((batch) => ({
+    election,
+    batch,
+    uuid: exchangeUuid(draft.uuid, batch.exchange),
+  }))
+}
+
+function isOver(phase: string): boolean {
+  return phase === 'tallied' || phase === 'abandoned'
+}
+
+function mayHaveDuty(phase: string): boolean {
+  return phase === 'draft' || phase === 'decrypting'
+}
+
+/** Lists the elections for each pass. Of a long list, most passes read only the elections that are new. */
+function listInPasses(client: Pick<Client, 'elections'>): () => ReturnType<Client['elections']> {
+  let [total, passes] = [0, 0]
+  return async () => {
+    const isWhole = total <= ELECTIONS_PIECE_MIN || passes >= WHOLE_LIST_PASSES
+    // A peer refuses a place after the last election, so the last one is read again.
+    const listed = await client.elections(isWhole ? 0 : total - 1)
+    passes = isWhole && listed.ok ? 0 : passes + 1
+    if (listed.ok) total = listed.value.total
+    return listed
+  }
+}
+
+/** Returns at most `most` elections for each call. Their administrators take turns, and so do the elections of each. */
+function inTurn(
+  most: number,
+  reads: Reads,
+): (administrators: ReadonlyMap<string, string>) => readonly string[] {
+  const takenAt = new Map<string, number>()
+  let call = 0
+  return (administrators) => {
+    for (const uuid of takenAt.keys()) if (!administrators.has(uuid)) takenAt.delete(uuid)
+    const longestWaiting = [...administrators.keys()]
+      .filter((uuid) => !reads.isBusy(administrators.get(uuid)!))
+      .sort((a, b) => (takenAt.get(a) ?? 0) - (takenAt.get(b) ?? 0))
+    const taken = byTurns(longestWaiting, (uuid) => administrators.get(uuid)!).slice(0, most)
+    call++
+    for (const uuid of taken) takenAt.set(uuid, call)
+    return taken
+  }
+}

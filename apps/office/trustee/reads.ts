@@ -1,0 +1,50 @@
+/** Reads in the administrators' lanes. Slow reads go on in the background, and a later pass uses what they find. */
+import type { Clock } from '../../../node/clock.ts'
+import { TRUSTEE_READ_WAIT_MS } from '../../../node/limits.ts'
+import { Lanes } from '../../../node/trustee/lanes.ts'
+
+export interface Read {
+  readonly administrator: string
+  /** Returns false if no peer answers. */
+  readonly read: () => Promise<boolean>
+}
+
+export class Reads {
+  readonly #clock: Pick<Clock, 'setTimer'>
+  readonly #lanes = new Lanes()
+  #failure: { readonly error: unknown } | undefined
+
+  constructor(clock: Pick<Clock, 'setTimer'>) {
+    this.#clock = clock
+  }
+
+  /** Whether reads of an earlier pass are under way for this administrator. It then gets no new ones. */
+  isBusy(administrator: string): boolean {
+    return this.#lanes.isBusy(administrator)
+  }
+
+  /** Starts the reads and waits a short time for them. False if no peer answers. Rejects once any read has thrown. */
+  async run(reads: readonly Read[]): Promise<boolean> {
+    let isAnswered = true
+    const started = reads
+      .filter(({ administrator }) => !this.isBusy(administrator))
+      .map(({ administrator, read }) =>
+        this.#lanes.run(administrator, async () => {
+          try {
+            if (isAnswered && this.#failure === undefined && !(await read())) isAnswered = false
+          } catch (error) {
+            this.#failure ??= { error }
+          }
+        }),
+      )
+    await new Promise<void>((resolve) => {
+      const timer = this.#clock.setTimer(TRUSTEE_READ_WAIT_MS, resolve)
+      void Promise.all(started).then(() => {
+        timer.cancel()
+        resolve()
+      })
+    })
+    if (this.#failure !== undefined) throw this.#failure.error
+    return isAnswered
+  }
+}

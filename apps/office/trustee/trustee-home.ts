@@ -1,0 +1,145 @@
+/**
+ * The home of a trustee that is not a validator (for example a notary or a university), and moving a trustee to another machine. Two machines with the same
+ * seed would both act as this trustee, so `psephos trustee restore` asks the operator to confirm that the first one has stopped for good.
+ */
+import { readFile } from 'node:fs/promises'
+import { toHex } from '../../../core/base/index.ts'
+import { systemClock } from '../../../node/clock.ts'
+import { NodeError } from '../../../node/error.ts'
+import {
+  decodeTrusteeCard,
+  encodeCard,
+  requirePartyName,
+  type TrusteeCard,
+  trusteeCard,
+} from '../../../node/home/card.ts'
+import {
+  cardPath,
+  createHome,
+  exists,
+  genesisPath,
+  type Home,
+  homeKeyFiles,
+  isOfNoNetwork,
+  type PublicHome,
+  readHome,
+  requireGenesis,
+} from '../../../node/home/home.ts'
+import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { createKeys, loadKey, readKeyFile, replaceFile, saveKey } from '../../../node/keys/keys.ts'
+import { isKeystore, type Protection } from '../../../node/keys/keystore.ts'
+import { encodeBackup, type TrusteeBackup } from '../../../node/keys/trustee-backup.ts'
+import { systemRandom } from '../../../node/random.ts'
+
+/** The content of a trustee's home. Without a seed, a new one is created. */
+export interface TrusteeHomeContent {
+  readonly genesisFile: Uint8Array
+  readonly name: string
+  readonly peers: readonly string[]
+  readonly seed?: Uint8Array
+}
+
+/** Creates the home of a trustee that is not a validator. Its node does not listen and only connects to validators and peers. */
+export async function createTrusteeHome(
+  directory: string,
+  { genesisFile, name, peers, seed }: TrusteeHomeContent,
+  protection?: Protection,
+): Promise<{ readonly home: Home; readonly card: TrusteeCard }> {
+  const nameless = peers.find((peer) => !/\/p2p\/[^/]+$/.test(peer))
+  if (nameless !== undefined)
+    throw new NodeError('address-invalid', `${nameless}: an address of a peer ends in /p2p/PEER`)
+  requirePartyName(name)
+  const { network, trusteeSeed } = createKeys(systemRandom)
+  const keys = { network, trusteeSeed: seed ?? trusteeSeed }
+  const settings = { name, listen: [], peers, logLevel: 'info' } as const
+  const home = await createHome(directory, { genesisFile, settings, keys }, protection)
+  return { home, card: trusteeCard(name, keys.trusteeSeed) }
+}
+
+/** Encrypts a backup of a home's trustee with its own passphrase. Fails with `trustee-missing` if the home has no trustee. */
+export async function backupTrustee(
+  { directory, settings, networkId, keys }: Home,
+  protection: Protection,
+): Promise<{ readonly file: Uint8Array; readonly card: TrusteeCard }> {
+  const seed = keys.trusteeSeed
+  if (seed === undefined)
+    throw new NodeError(
+      'trustee-missing',
+      `${directory} is not the home of a trustee: it has no keys/trustee.seed`,
+    )
+  // A trustee that was restored into a validator's home keeps its own name.
+  const path = cardPath(directory)
+  const written = (await exists(path)) ? decodeTrusteeCard(new Uint8Array(await readFile(path))) : undefined
+  const card = trusteeCard(written?.name ?? settings.name, seed)
+  const file = await encodeBackup({ name: card.name, networkId, seed }, protection, systemRandom)
+  return { file, card }
+}
+
+export type RestorePlace =
+  | { readonly kind: 'new'; readonly directory: string; readonly genesisFile: Uint8Array }
+  | { readonly kind: 'existing'; readonly directory: string; readonly isEncrypted: boolean }
+
+/** Checks whether a backup can be restored into a directory, without changing anything. */
+export async function planRestore(
+  directory: string,
+  { network }: TrusteeBackup,
+  genesisFile: Uint8Array | undefined,
+): Promise<RestorePlace> {
+  if (genesisFile !== undefined) {
+    requireNetwork(network, requireGenesis(genesisFile).networkId, 'the genesis file is')
+  }
+  if (!(await exists(genesisPath(directory))) && !(await isOfNoNetwork(directory))) {
+    if (genesisFile === undefined)
+      throw new NodeError(
+        'home-missing',
+        `there is no home at ${directory}; to make one, give --genesis FILE`,
+      )
+    return { kind: 'new', directory, genesisFile }
+  }
+  const { networkId }: PublicHome = await readHome(directory)
+  requireNetwork(network, networkId, `${directory} is a home`)
+  const { network: networkKey, trusteeSeed } = homeKeyFiles(directory)
+  if (await exists(trusteeSeed.path))
+    throw new NodeError(
+      'trustee-exists',
+      `${trusteeSeed.path} exists, and a trustee's seed is never overwritten: restore into another home`,
+    )
+  return { kind: 'existing', directory, isEncrypted: isKeystore(await readKeyFile(networkKey.path)) }
+}
+
+/** Fails unless the passphrase opens an existing home's keys. All keys of a home have the same one. */
+export async function requirePassphraseOf(directory: string, passphrase: string): Promise<void> {
+  const { path, purpose } = homeKeyFiles(directory).network
+  await loadKey(path, purpose, () => Promise.resolve(passphrase))
+}
+
+/** Restores an opened backup and returns the trustee's card, which has not changed. */
+export async function restoreTrustee(
+  place: RestorePlace,
+  {
+    name,
+    seed,
+    peers,
+  }: { readonly name: string; readonly seed: Uint8Array; readonly peers: readonly string[] },
+  protection?: Protection,
+): Promise<TrusteeCard> {
+  const { directory } = place
+  // Written before the seed, so that a restored trustee always has this mark.
+  await openDecryptions(directory).markRestored(systemClock.now())
+  if (place.kind === 'new') {
+    const { genesisFile } = place
+    return (await createTrusteeHome(directory, { genesisFile, name, peers, seed }, protection)).card
+  }
+  const card = trusteeCard(name, seed)
+  const { path, purpose } = homeKeyFiles(directory).trusteeSeed
+  // A card without a seed belongs to an earlier trustee of this home, or to an interrupted restoration.
+  await replaceFile(cardPath(directory), encodeCard(card), 0o644)
+  await saveKey(path, seed, purpose, protection)
+  return card
+}
+
+function requireNetwork(expected: string, networkId: Uint8Array, what: string): void {
+  const found = toHex(networkId)
+  if (found !== expected)
+    throw new NodeError('wrong-network', `${what} of network ${found}, the backup is of network ${expected}`)
+}

@@ -1,0 +1,103 @@
+/**
+ * The list of who has voted, for the places where the law asks for one. It has the names and the way of voting, without times, and only the people who voted. Whoever
+ * reads it can press those who are missing, so it is never made by itself.
+ */
+
+import { orFail } from '../error.ts'
+import { requireFree } from '../files.ts'
+import type { NetworkOptions } from '../network.ts'
+import { withOffice } from '../offices.ts'
+import type { Desk } from '../prompter.ts'
+import { writeTable } from '../spreadsheet.ts'
+import { tableFormatOf } from '../table-format.ts'
+import { type Participant, readParticipation } from './participation.ts'
+import { checkRegisters } from './strike.ts'
+
+export interface AttendanceOptions extends NetworkOptions {
+  /** The file that says which voter has which credential. */
+  readonly register: string
+  /** The new list: a name that ends in .csv or .xlsx. */
+  readonly out: string
+}
+
+/** The texts of the list. */
+export interface AttendanceTexts {
+  readonly name: string
+  readonly number: string
+  readonly email: string
+  readonly way: string
+  readonly ways: Readonly<Record<'electronic' | 'paper', string>>
+}
+
+const ENGLISH: AttendanceTexts = {
+  ...{ name: 'name', number: 'number', email: 'email', way: 'voted' },
+  ways: { electronic: 'electronically', paper: 'on paper' },
+}
+
+/** How many people voted, and how. */
+export interface Attendance {
+  /** People in the register. */
+  readonly voters: number
+  readonly electronic: number
+  readonly paper: number
+}
+
+/** Fails if the register is not the one with which the holder of `key` signed the roll. Warns if that is not known. */
+export async function checkAttendanceRegister(
+  uuid: string,
+  { key, register, ...network }: AttendanceOptions & { readonly key?: string },
+  desk: Desk,
+): Promise<void> {
+  const advice = 'so no list was written. Give that register'
+  const isChecked =
+    key !== undefined &&
+    (await withOffice('registrar', { ...network, key, timeout: 0 }, desk, async (connection, pen) => {
+      const election = orFail(await connection.client.election(uuid))
+      const doubts = await checkRegisters(connection, election, pen, { key, register: [register] }, advice)
+      return doubts.length === 0
+    }))
+  if (!isChecked)
+    desk.warn(
+      'NOT CHECKED: whether this is the register from the time when the roll was signed. With a newer one, ' +
+        'its maker chooses who is listed. If you signed with --register, add --key.',
+    )
+}
+
+/** Writes who has voted until now into a new file that only its owner can read. */
+export async function writeAttendance(
+  uuid: string,
+  { register, out, ...network }: AttendanceOptions,
+  desk: Desk,
+  texts: AttendanceTexts = ENGLISH,
+): Promise<Attendance> {
+  tableFormatOf(out)
+  await requireFree(out)
+  const voters = await readParticipation(uuid, register, network, desk)
+  const { heading, rows } = attendanceTable(voters, texts)
+  await writeTable(out, heading, rows, 0o600)
+  const count = (wanted: Participant['way']): number => voters.filter(({ way }) => way === wanted).length
+  return { voters: voters.length, electronic: count('electronic'), paper: count('paper') }
+}
+
+/** Returns the people who voted, with the columns that tell people of one name apart. */
+function attendanceTable(
+  all: readonly Participant[],
+  { name, number, email, way, ways }: AttendanceTexts,
+): { readonly heading: readonly string[]; readonly rows: readonly (readonly string[])[] } {
+  const hasNumber = all.some(({ id = '' }) => id !== '')
+  const hasEmail = !hasNumber && all.some((voter) => (voter.email ?? '') !== '')
+  const heading = [name, ...(hasNumber ? [number] : []), ...(hasEmail ? [email] : []), way]
+  const rows = all.flatMap((voter) =>
+    voter.way === 'none'
+      ? []
+      : [
+          [
+            voter.name,
+            ...(hasNumber ? [voter.id ?? ''] : []),
+            ...(hasEmail ? [voter.email ?? ''] : []),
+            ways[voter.way],
+          ],
+        ],
+  )
+  return { heading, rows }
+}

@@ -1,0 +1,226 @@
+/**
+ * Compares a roll with a registrar's own list of voters. A roll has no names, so people can only be compared through a
+ * register: it must have exactly the credentials of the roll, and exactly the people of the list, with their weights.
+ *
+ * This does not prove that a person has received the credential that the register names.
+ */
+import { toHex } from '../../../core/base/index.ts'
+import type { Exchange } from '../../../core/election/any/index.ts'
+import type { RollEntry } from '../../../core/election/index.ts'
+import { OfficeError } from '../error.ts'
+import { PAPER_FAULTS_MAX } from '../limits.ts'
+import { Directory, type Person, personKey } from './directory.ts'
+import { nameKey } from './names.ts'
+import type { Registered } from './register.ts'
+import type { Voter } from './voter-list.ts'
+
+/** The names in which a register and a list of voters differ. */
+export interface PeopleDifferences {
+  /** People in the register who are not on the list, or who have a second credential. */
+  readonly strangers: readonly string[]
+  /** Voters of the list without a credential. */
+  readonly missing: readonly string[]
+  /** Voters whose credential has another weight. */
+  readonly reweighted: readonly string[]
+}
+
+/** The error for a roll whose people are not those of the list. */
+export class PeopleDiffer extends OfficeError {
+  readonly differences: PeopleDifferences
+  constructor(differences: PeopleDifferences) {
+    const parts = [
+      some('not on your list, or twice on the roll', differences.strangers),
+      some('without a credential', differences.missing),
+      some('with another weight', differences.reweighted),
+    ]
+    super(
+      'people-differ',
+      `the roll does not have the people of your list. ${parts.join('')}Do not sign it; call the registrar who made it`,
+    )
+    this.differences = differences
+  }
+}
+
+function some(what: string, names: readonly string[]): string {
+  return names.length === 0 ? '' : `${names.length} ${what}: ${quotedNames(names)}. `
+}
+
+/** Quotes the first names of a list, for a message. */
+export function quotedNames(names: readonly string[]): string {
+  const shown = names.slice(0, PAPER_FAULTS_MAX).map((name) => `"${name}"`)
+  return [...shown, ...(names.length > shown.length ? ['...'] : [])].join(', ')
+}
+
+/** A voter of the registrar's own list, with the public credential in hexadecimal. */
+export interface ComparedVoter extends Voter {
+  readonly credential: string
+}
+
+/** The voters who are on a roll, in the order of the list. */
+export interface ComparedPeople {
+  readonly voters: readonly ComparedVoter[]
+  /** Voters with the weight of an exchange who have no ticket for it. Empty for other rolls. */
+  readonly withoutTicket: readonly string[]
+  /** Voters who are not on a roll that may leave people out. */
+  readonly omitted: readonly string[]
+  /** Voters whose line in the register has a number or an address that the list does not have for them. */
+  readonly aliased: readonly string[]
+}
+
+/**
+ * Compares the people, and throws if they differ. An exchange has only the voters who have enrolled for it, and
+ * so has a roll that `mayOmit`.
+ */
+export function comparePeople(
+  entries: readonly RollEntry[],
+  register: readonly Registered[],
+  list: readonly Voter[],
+  exchange?: Exchange,
+  mayOmit = false,
+): ComparedPeople {
+  if (register.some(({ isSecret }) => isSecret))
+    throw new OfficeError(
+      'register-secret',
+      "the file given as the register has the voters' secret codes, " +
+        'and anybody who has it can vote in their place. The right file is register.csv. ' +
+        'If another registrar sent you this one, delete it and tell them',
+    )
+  const weights = new Map(entries.map(({ credential, weight }) => [toHex(credential), weight]))
+  const credentials = register.map((person) => toHex(person.credentialOf()))
+  requireWhole(credentials, weights)
+  const find = finderOf(list)
+  const listed = new Set(list.flatMap(cellsOf))
+  const marks = new Set(list.flatMap(marksOf))
+  const found = new Map<Voter, string>()
+  const strangers: string[] = []
+  const reweighted: string[] = []
+  const borrowers: string[] = []
+  const aliased: string[] = []
+  for (const [i, person] of register.entries()) {
+    const voter = find(person)
+    if (voter === undefined || found.has(voter)) {
+      strangers.push(labelOf(person))
+      continue
+    }
+    found.set(voter, credentials[i]!)
+    const aliases = aliasesOf(person, voter)
+    const isBorrowed =
+      aliases.some((alias) => listed.has(nameKey(alias))) || hasMarkOfAnother(person, voter, marks)
+    if (isBorrowed) borrowers.push(labelOf(voter))
+    if (aliases.length > 0) aliased.push(`${labelOf(voter)}: ${aliases.join(', ')}`)
+    if (voter.weight !== (exchange?.weight ?? weights.get(credentials[i]!))) reweighted.push(labelOf(voter))
+  }
+  const absent = list.filter((voter) => !found.has(voter))
+  const omitted = exchange === undefined ? absent.map(labelOf) : []
+  const missing = mayOmit ? [] : omitted
+  if (strangers.length + missing.length + reweighted.length > 0)
+    throw new PeopleDiffer({ strangers, missing, reweighted })
+  if (borrowers.length > 0)
+    throw new OfficeError(
+      'register-unfit',
+      'the register gives these people a number or an address that means another voter of your list: ' +
+        `${quotedNames(borrowers)}. That voter could not be struck off after voting on paper. ` +
+        'Do not sign; ask for a corrected register',
+    )
+  return {
+    voters: list.flatMap((voter) => (found.has(voter) ? [{ ...voter, credential: found.get(voter)! }] : [])),
+    withoutTicket: absent.filter(({ weight }) => weight === exchange?.weight).map(labelOf),
+    omitted,
+    aliased,
+  }
+}
+
+/** The keys of a voter's cells. A polling station can name the voter by any of them. */
+export function cellsOf({
+  name,
+  id = '',
+  email = '',
+  others = [],
+}: Person & Pick<Voter, 'others'>): readonly string[] {
+  return [name, id, email, ...others].map(nameKey).filter((key) => key !== '')
+}
+
+/** Returns the number and the address in a line of a register, unless they are cells of that voter. */
+function aliasesOf({ id = '', email = '' }: Person, voter: Voter): readonly string[] {
+  const own = cellsOf(voter)
+  return [id, email].filter((text) => nameKey(text) !== '' && !own.includes(nameKey(text)))
+}
+
+/** Returns the keys of a person's name, number and address. */
+function marksOf(person: Person): readonly string[] {
+  return cellsOf({ ...person, others: [] })
+}
+
+/** Whether a line has another voter's name, number or address. It can also be this voter's house number. */
+function hasMarkOfAnother(
+  { id = '', email = '' }: Person,
+  voter: Voter,
+  marks: ReadonlySet<string>,
+): boolean {
+  return [id, email].map(nameKey).some((key) => marks.has(key) && !marksOf(voter).includes(key))
+}
+
+/** Fails unless the register has each credential of the roll once, and no other. */
+function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, bigint>): void {
+  const named = new Set(credentials.filter((credential) => roll.has(credential))).size
+  if (named === roll.size && named === credentials.length) return
+  throw new OfficeError(
+    'register-unfit',
+    `the register does not belong to this roll: it lacks ${roll.size - named} of the roll's credentials, ` +
+      `and ${credentials.length - named} of its lines repeat a credential or have another one. ` +
+      'Ask for the register that was made with the roll',
+  )
+}
+
+/**
+ * Returns a function that finds the voter that a line of a register means. Name, number and address must not
+ * contradict.
+ */
+export function finderOf<T extends Person>(
+  list: readonly T[],
+  directory: Directory<T> = new Directory(list),
+): (person: Person) => T | undefined {
+  const exact = new Map(list.map((voter) => [personKey(voter), voter]))
+  return (person) => {
+    const found = exact.get(personKey(person)) ?? directory.find(person)
+    return typeof found === 'object' && isSamePerson(person, found) ? found : undefined
+  }
+}
+
+function isSamePerson(person: Person, voter: Person): boolean {
+  const [name, id, email] = personKey(person).split('\n')
+  const own = personKey(voter).split('\n')
+  // An entry that a voter has handed in can have the number or the address in place of the name.
+  if (id === '' && email === '') return own.includes(name!)
+  if (name !== own[0]) return false
+  if (id !== '' && own[1] !== '') return id === own[1]
+  return email === '' || own[2] === '' || email === own[2]
+}
+
+/** Names a person with the number or the address, if there is one. */
+export function labelOf({ name, id = '', email = '' }: Person): string {
+  const mark = id || email
+  return mark === '' ? name : `${name} (${mark})`
+}
+
+/** Compares the number of voters of each weight, which is all that a roll shows without a register. */
+export function compareNumbers(
+  file: string,
+  entries: readonly RollEntry[],
+  path: string,
+  voters: readonly Voter[],
+): void {
+  const counts = new Map<bigint, number>()
+  for (const { weight } of voters) counts.set(weight, (counts.get(weight) ?? 0) + 1)
+  for (const { weight } of entries) counts.set(weight, (counts.get(weight) ?? 0) - 1)
+  const odd = [...counts].find(([, difference]) => difference !== 0)
+  if (odd === undefined) return
+  const [weight, difference] = odd
+  const gap = `${Math.abs(difference)} ${difference > 0 ? 'fewer' : 'more'}`
+  throw new OfficeError(
+    'roll-differs',
+    entries.length !== voters.length
+      ? `${file} has ${entries.length} voters and ${path} has ${voters.length}`
+      : `${file} has ${gap} voters of weight ${weight} than ${path}`,
+  )
+}

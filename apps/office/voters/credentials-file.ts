@@ -1,0 +1,121 @@
+/**
+ * Reads who has which credential: `credentials.csv` with private and `register.csv` with public ones, also after a spreadsheet program has saved them in a way of its own. The heading
+ * names the columns; without one, the first two are the name and the credential.
+ */
+import { access } from 'node:fs/promises'
+import { join } from 'node:path'
+import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { isCredential } from '../../../core/election/index.ts'
+import { headingKey, kindOf } from '../reading/headings.ts'
+import { readList } from '../reading/read.ts'
+import type { Row, Sheet } from '../reading/table.ts'
+import type { Person } from './directory.ts'
+import { cleanName, faultOfName } from './names.ts'
+import { credentialsOf, faultOfUnread, proofsOf, type ReadEntry, unreadText } from './unread.ts'
+
+/** A line of such a file. */
+export interface Holder extends Person {
+  readonly line: number
+  readonly credential: string
+  /** The cells of all columns by their headings, for letters. */
+  readonly columns: Readonly<Record<string, string>>
+}
+
+/** A voter with a private credential. */
+export type PrivateCredential = Pick<Holder, 'name' | 'credential'> & Partial<Pick<Holder, 'columns'>>
+
+type CredentialsRefusal = Refusal<'credentials-invalid'>
+
+/** Reads names and credentials of any kind. An error names the line but never its content. */
+export function readHolders(bytes: Uint8Array): Result<readonly Holder[], CredentialsRefusal> {
+  const list = readList(bytes)
+  if (!list.ok) return refuse('credentials-invalid', list.error.detail)
+  const { rows, heading, nameAt, credentialAt } = layoutIn(list.value.sheets)
+  const at = (kind: 'id' | 'email'): number =>
+    heading.findIndex((cell, i) => i !== nameAt && i !== credentialAt && kindOf(cell) === kind)
+  const [id, email] = [at('id'), at('email')]
+  const holders: Holder[] = []
+  const read: ReadEntry[] = []
+  const width = Math.max(heading.length, credentialAt + 1)
+  for (const { number, cells } of rows) {
+    if (cells.slice(width).some(hasCredential)) return refuse('credentials-invalid', unreadText(number))
+    const credential = cells[credentialAt] ?? ''
+    const text = cells.join()
+    // Beside a private credential, a voter's number can look like a public one.
+    const [visible = ''] = credentialsOf(isCredential(credential) ? text : credential)
+    read.push({ credential: visible, proof: proofsOf(text)[0] })
+    const name = cleanName(cells[nameAt] ?? '')
+    const fault = faultOfName(name)
+    if (fault !== undefined) return refuse('credentials-invalid', `line ${number}: ${fault}`)
+    holders.push({
+      line: number,
+      name,
+      credential,
+      ...(id >= 0 && cells[id] !== undefined && { id: cells[id] }),
+      ...(email >= 0 && cells[email] !== undefined && { email: cells[email] }),
+      // Made on demand, because a wide heading above many short rows would fill the memory.
+      get columns() {
+        return Object.fromEntries(heading.map((column, i) => [column, cells[i] ?? '']))
+      },
+    })
+  }
+  // Callers refuse a row without a credential by its line.
+  const isWhole = holders.every(({ credential }) => hasCredential(credential))
+  const fault = isWhole ? faultOfUnread(bytes, read) : undefined
+  return fault === undefined ? ok(holders) : refuse('credentials-invalid', fault)
+}
+
+function hasCredential(cell: string): boolean {
+  return isCredential(cell) || credentialsOf(cell).length > 0
+}
+
+interface Layout {
+  /** The rows below the heading. */
+  readonly rows: readonly Row[]
+  readonly heading: readonly string[]
+  readonly nameAt: number
+  readonly credentialAt: number
+}
+
+/** Rows at the beginning that can have the heading; those above it are titles. */
+const HEADING_ROWS_MAX = 10
+
+/** Finds the columns by the heading, because people insert and move columns. Without a heading, the first two count. */
+function layoutIn(sheets: readonly Sheet[]): Layout {
+  for (const { rows } of sheets)
+    for (const [i, { cells: heading }] of rows.slice(0, HEADING_ROWS_MAX).entries()) {
+      // A row with a credential is a voter, also one with the name "credential". No heading comes after it.
+      if (heading.some(hasCredential)) break
+      const credentialAt = heading.findIndex((cell) => headingKey(cell) === 'credential')
+      if (credentialAt === -1) continue
+      const named = heading.findIndex((cell) => kindOf(cell) === 'name')
+      const nameAt = named === -1 ? heading.findIndex((_, k) => k !== credentialAt) : named
+      if (nameAt !== -1) return { rows: rows.slice(i + 1), heading, nameAt, credentialAt }
+    }
+  return { rows: sheets[0]?.rows ?? [], heading: [], nameAt: 0, credentialAt: 1 }
+}
+
+/** Reads private credentials, each of which stands once in the file. */
+export function readCredentials(bytes: Uint8Array): Result<readonly Holder[], CredentialsRefusal> {
+  const holders = readHolders(bytes)
+  if (!holders.ok) return holders
+  const lineOf = new Map<string, number>()
+  for (const { credential, line } of holders.value) {
+    if (!isCredential(credential))
+      return refuse('credentials-invalid', `line ${line}: there is no valid credential`)
+    const earlier = lineOf.get(credential)
+    if (earlier !== undefined)
+      return refuse('credentials-invalid', `line ${line}: its credential is already on line ${earlier}`)
+    lineOf.set(credential, line)
+  }
+  return holders.value.length === 0 ? refuse('credentials-invalid', 'there is no credential in it') : holders
+}
+
+/** Returns the path of the private credentials in a directory of `credentials generate`. */
+export async function credentialsIn(directory: string): Promise<string> {
+  const workbook = join(directory, 'credentials.xlsx')
+  return access(workbook).then(
+    () => workbook,
+    () => join(directory, 'credentials.csv'),
+  )
+}

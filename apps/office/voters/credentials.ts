@@ -1,0 +1,290 @@
+/**
+ * Makes voters' private credentials and the public roll. All private files have mode 0600, in a directory of mode 0700:
+ * - `credentials.csv` has voter, credential and weight, and with `--page` the link that opens the voters' page with this credential.
+ * - `voters/` has a file for each voter, with only the credential.
+ * - `register.csv` says which voter has which public credential. Nobody can vote with it; registrars need it to strike off voters who vote on paper.
+ *
+ * `roll.json` is public. It is sorted, so its order does not reveal which credential belongs to which voter.
+ */
+import { join } from 'node:path'
+import { letterLink } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import type { RollEntry } from '../../../core/election/index.ts'
+import { isUuid, publicCredentialsJson, rollDigest } from '../../../core/election/index.ts'
+import { usageError } from '../error.ts'
+import { fileName, makePrivateDirectory, writeNewFile } from '../files.ts'
+import { readPages } from '../letters/voters-page.ts'
+import { LETTERS_MAX } from '../limits.ts'
+import { type Desk, slowProgress } from '../prompter.ts'
+import { kindOf } from '../reading/headings.ts'
+import { writeTable } from '../spreadsheet.ts'
+import type { TableFormat } from '../table-format.ts'
+import { issueHere, issueOnThreads, type NewCredentials, POINT_BYTES, pointsFor } from './issue.ts'
+import { warnOfWeights } from './roll.ts'
+import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
+import type { Voter, VoterList, VoterOptions } from './voter-list.ts'
+import { votersIn } from './voters-in.ts'
+import type { WeightReport } from './weight-report.ts'
+
+export interface CredentialsOptions extends VoterOptions {
+  /** The list of voters. */
+  readonly voters: string
+  readonly election: string
+  /** The exchange in reserve, which gets a roll with the same private credentials. */
+  readonly reserve?: string
+  /** The directory for the files. */
+  readonly out: string
+  /** The format of the lists with names. */
+  readonly format?: TableFormat
+  /** The address of the voters' page, for a column with links. A second address is not needed here. */
+  readonly page?: readonly string[]
+  /** Leaves out the files for single voters, which the list makes unnecessary. */
+  readonly listOnly?: boolean
+}
+
+/** Returns the link of a voter to the voters' page. */
+type LinkOf = (credential: string) => string
+
+/** Voters, and what else their list has. */
+export interface VoterTable {
+  readonly voters: readonly Voter[]
+  readonly isWeighted: boolean
+  /** The headings of the columns with numbers and e-mail addresses. */
+  readonly headings: { readonly id?: string; readonly email?: string }
+  readonly otherColumns: readonly string[]
+}
+
+/** A voter and the credential made for that voter. */
+export interface IssuedCredential extends Voter {
+  readonly credential: string
+  readonly entry: RollEntry
+}
+
+/** Paths of the private files. */
+export interface IssuedFiles {
+  /** The list of all private credentials. */
+  readonly credentials: string
+  /** The list of voters and their public credentials. */
+  readonly register: string
+  /** The same for the exchange in reserve, whose tickets differ. */
+  readonly reserveRegister?: string
+  /** The directory with a file for each voter; undefined if there are too many voters. */
+  readonly letters?: string
+}
+
+/** Entries between two lines of progress. */
+export const PROGRESS_EVERY = 5000
+
+/** Reads the voters, and writes their credentials and the roll. */
+export async function generateCredentials(
+  options: CredentialsOptions,
+  desk: Desk,
+): Promise<{
+  readonly voters: number
+  readonly totalWeight: bigint
+  readonly isWeighted: boolean
+  readonly roll: string
+  readonly reserveRoll?: string
+  readonly files: IssuedFiles
+  readonly weights: WeightReport
+}> {
+  const { election: uuid, reserve, out } = options
+  for (const one of [uuid, reserve]) if (one !== undefined) requireUuid(one)
+  const linkOf = linksFor(options)
+  const table = await tableIn(options, desk)
+  const { voters, isWeighted } = table
+  const made = await issueWithProgress(uuid, voters, desk)
+  const inReserve = reserve === undefined ? undefined : pointsFor(reserve, made.credentials)
+  const files = await writeIssued(out, table, made, { ...options, linkOf, inReserve })
+  const roll = await writeRoll(out, entriesOf(voters, made), isWeighted)
+  const reserveRoll =
+    inReserve && (await writeRoll(join(out, 'reserve'), entriesOf(voters, inReserve), isWeighted))
+  const totalWeight = voters.reduce((sum, { weight }) => sum + weight, 0n)
+  return {
+    ...{ voters: voters.length, totalWeight, isWeighted, roll, files },
+    ...(reserveRoll !== undefined && { reserveRoll }),
+    weights: warnOfWeights(voters, desk),
+  }
+}
+
+/** Checks the address of the voters' page, if there is one. */
+export function linksFor({ page, election }: CredentialsOptions): LinkOf | undefined {
+  if (page === undefined) return undefined
+  const { link } = readPages(page)
+  return (credential) => letterLink(link, election, credential)
+}
+
+async function tableIn(options: CredentialsOptions, desk: Desk): Promise<VoterTable> {
+  return tableOf(await votersIn(options.voters, options, desk))
+}
+
+/** Returns what files for voters need of a list, without its cells, which take much memory. */
+export function tableOf({ voters, isWeighted, otherColumns, layout }: VoterList): VoterTable {
+  const { id, email } = layout.columns
+  const headingOf = (column: number): string => layout.heading?.cells[column] ?? 'email'
+  const headings = {
+    ...(id !== undefined && { id: headingOf(id) }),
+    ...(email !== undefined && { email: headingOf(email) }),
+  }
+  return { voters, isWeighted, headings, otherColumns }
+}
+
+/** Makes a credential for each voter, and shows the progress. */
+export async function issueWithProgress(
+  uuid: string,
+  { length: count }: readonly Voter[],
+  desk: Desk,
+): Promise<NewCredentials> {
+  const tell = slowProgress(desk)
+  return issueOnThreads(
+    { uuid, count },
+    (done) => tell(() => `credentials: ${done} of ${count}`),
+    desk.signal(),
+  )
+}
+
+/** Makes a credential for each voter. */
+export function issueCredentials(uuid: string, voters: readonly Voter[]): readonly IssuedCredential[] {
+  const made = issueHere({ uuid, count: voters.length })
+  return entriesOf(voters, made).map((entry, i) => ({
+    ...voters[i]!,
+    credential: made.credentials[i]!,
+    entry,
+  }))
+}
+
+/** Returns the entries of the roll for new credentials, in the order of the voters. */
+export function entriesOf(voters: readonly Voter[], { points }: NewCredentials): readonly RollEntry[] {
+  return voters.map(({ weight }, i) => ({ credential: pointAt(points, i), weight }))
+}
+
+function pointAt(points: Uint8Array, i: number): Uint8Array {
+  return points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)
+}
+
+/** Refuses a text that cannot be the uuid of an election. */
+export function requireUuid(uuid: string): void {
+  if (!isUuid(uuid)) throw usageError(`"${uuid}" is not an election's uuid (14 or more base58 characters)`)
+}
+
+/** Writes the public roll into a directory, and returns its path. */
+export async function writeRoll(
+  directory: string,
+  entries: readonly RollEntry[],
+  isWeighted: boolean,
+): Promise<string> {
+  await makePrivateDirectory(directory)
+  const roll = join(directory, 'roll.json')
+  await writeNewFile(roll, publicCredentialsJson(entries, isWeighted), 0o644)
+  return roll
+}
+
+/** Writes private credentials into a directory, in files that only their owner can read. The columns of the list follow those of psephos. */
+export async function writeIssued(
+  directory: string,
+  { voters, isWeighted, headings, otherColumns }: VoterTable,
+  { credentials, points }: NewCredentials,
+  {
+    format = 'csv',
+    linkOf,
+    listOnly = false,
+    inReserve,
+    election,
+    reserve,
+  }: Pick<CredentialsOptions, 'format' | 'listOnly'> & {
+    /** Without the uuid of its election or exchange, a register gets no seal. */
+    readonly election?: string
+    readonly reserve?: string | undefined
+    readonly linkOf?: LinkOf | undefined
+    readonly inReserve?: NewCredentials | undefined
+  } = {},
+): Promise<IssuedFiles> {
+  await makePrivateDirectory(directory)
+  const kinds = (['id', 'email'] as const).filter((kind) => headings[kind] !== undefined)
+  const personalHeadings = kinds.map((kind) => headings[kind]!)
+  const personal = (voter: Voter): readonly string[] => kinds.map((kind) => voter[kind] ?? '')
+  const write = async (
+    name: string,
+    heading: readonly string[],
+    rowOf: (voter: Voter, i: number) => readonly string[],
+  ): Promise<string> => {
+    const path = join(directory, `${name}.${format}`)
+    await writeTable(path, heading, mapLazily(voters, rowOf), 0o600)
+    return path
+  }
+  const weight = isWeighted ? ['weight'] : []
+  const credentialsFile = await write(
+    'credentials',
+    [
+      'name',
+      'credential',
+      ...weight,
+      ...(linkOf ? ['voting link'] : []),
+      ...personalHeadings,
+      ...otherColumns,
+    ],
+    (voter, i) => [
+      ...[voter.name, credentials[i]!, ...(isWeighted ? [`${voter.weight}`] : [])],
+      ...(linkOf ? [linkOf(credentials[i]!)] : []),
+      ...personal(voter),
+      ...(voter.others ?? []),
+    ],
+  )
+  const writeRegister = (name: string, keys: Uint8Array, uuid?: string): Promise<string> => {
+    const seal =
+      uuid === undefined
+        ? []
+        : [sealOf(uuid, { voters, headings, isWeighted }, { credentials, points: keys })]
+    return write(
+      name,
+      ['name', 'credential', ...personalHeadings, ...seal.map(() => SEAL_COLUMN)],
+      (voter, i) => [
+        voter.name,
+        toHex(pointAt(keys, i)),
+        ...personal(voter),
+        ...seal.map((cell) => (i === 0 ? cell : '')),
+      ],
+    )
+  }
+  const files = {
+    credentials: credentialsFile,
+    register: await writeRegister('register', points, election),
+    ...(inReserve && { reserveRegister: await writeRegister('reserve-register', inReserve.points, reserve) }),
+  }
+  if (listOnly || voters.length > LETTERS_MAX) return files
+  return { ...files, letters: await writeSingleFiles(join(directory, 'voters'), voters, credentials) }
+}
+
+/** Writes a file for each voter into the directory `letters`, and returns its path. */
+async function writeSingleFiles(
+  letters: string,
+  voters: readonly Voter[],
+  credentials: readonly string[],
+): Promise<string> {
+  await makePrivateDirectory(letters)
+  const digits = String(voters.length).length
+  for (const [i, { name }] of voters.entries()) {
+    const number = String(i + 1).padStart(digits, '0')
+    await writeNewFile(join(letters, `${number}-${fileName(name)}.txt`), `${credentials[i]}\n`, 0o600)
+  }
+  return letters
+}
+
+/** Seals a register as others will read it: they know a number or an address only by its heading. */
+function sealOf(
+  uuid: string,
+  { voters, headings, isWeighted }: Pick<VoterTable, 'voters' | 'headings' | 'isWeighted'>,
+  { credentials, points }: NewCredentials,
+): string {
+  const [hasId, hasEmail] = (['id', 'email'] as const).map((kind) => kindOf(headings[kind] ?? '') === kind)
+  const lines = voters.map(({ name, id = '', email = '' }, i) =>
+    sealedLine({ name, id: hasId ? id : '', email: hasEmail ? email : '' }, pointAt(points, i)),
+  )
+  const roll = rollDigest(entriesOf(voters, { credentials, points }))
+  return sealCell({ uuid, isWeighted, roll, lines }, credentials)
+}
+
+/** Maps one element at a time, so that the results need no memory together. */
+function* mapLazily<From, To>(list: readonly From[], map: (one: From, i: number) => To): Generator<To> {
+  for (const [i, one] of list.entries()) yield map(one, i)
+}

@@ -1,0 +1,61 @@
+/** Finds people who put a paper ballot into the box, but were not struck off in time, so that an electronic ballot from them counts, too. */
+
+import type { Client } from '../../../client/index.ts'
+import { fromHex, toHex } from '../../../core/base/index.ts'
+import { interrupted, OfficeError, orFail } from '../error.ts'
+import { type NetworkOptions, withNetwork } from '../network.ts'
+import type { Desk } from '../prompter.ts'
+import type { PaperVoter } from './paper-voters.ts'
+
+/** Voters that are asked about at once: few enough for one node. */
+const AT_ONCE = 8
+
+export interface StruckKeys {
+  readonly credentials: ReadonlySet<string>
+  readonly tickets: ReadonlySet<string>
+}
+
+/** Returns the credentials and tickets, in hexadecimal, that enough registrars have named to strike them off. */
+export async function struckKeys(client: Client, uuid: string): Promise<StruckKeys> {
+  const struck = { credentials: new Set(orFail(await client.struckOff(uuid))), tickets: new Set<string>() }
+  if (orFail(await client.election(uuid)).record.tickets === undefined) return struck
+  const { read, acts } = orFail(await client.records(uuid))
+  const strikers = new Map<string, Set<string>>()
+  for (const { kind, transaction: id = '', height } of acts) {
+    if (kind !== 'ticketStrike') continue
+    const list = orFail(await client.transaction(fromHex(id, 32) ?? new Uint8Array(32)))
+    if (list?.kind !== 'ticketStrike')
+      throw new OfficeError('untrusted-answer', `no peer shows the list of tickets in block ${height}`)
+    for (const ticket of list.tickets.map(toHex))
+      strikers.set(ticket, (strikers.get(ticket) ?? new Set()).add(toHex(list.registrar)))
+  }
+  for (const [ticket, { size }] of strikers)
+    if (size >= read.record.draft.registrarThreshold) struck.tickets.add(ticket)
+  return struck
+}
+
+/** Returns those of the voters whose electronic ballot counts. Fails if only their tickets are known, because then nobody can tell. */
+export function votedTwice(
+  uuid: string,
+  voters: readonly (PaperVoter & { readonly isTicket?: boolean | undefined })[],
+  options: NetworkOptions,
+  desk: Desk,
+): Promise<readonly PaperVoter[]> {
+  return withNetwork(options, desk, async ({ client }) => {
+    const twice: PaperVoter[] = []
+    for (let from = 0; from < voters.length; from += AT_ONCE) {
+      if (desk.signal().aborted) interrupted(desk.signal().reason)
+      const some = voters.slice(from, from + AT_ONCE)
+      const standings = await Promise.all(some.map(({ credential }) => client.voter(uuid, credential)))
+      const found = standings.map(orFail)
+      const stranger = some.find(({ isTicket }, i) => isTicket || !found[i]!.isOnRoll)
+      if (stranger !== undefined)
+        throw new OfficeError(
+          'credential-unknown',
+          `nobody can tell whether "${stranger.name}" also voted electronically: only the ticket is known, not the credential. Take paper ballots out of the count that can still be told apart`,
+        )
+      twice.push(...some.filter((_, i) => found[i]!.tracker !== undefined))
+    }
+    return twice
+  })
+}

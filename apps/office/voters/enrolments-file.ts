@@ -1,0 +1,188 @@
+/**
+ * The entries that voters hand in for the roll, as `psephos credentials enrol` writes them: CSV (name, public credential, proof), or JSON with an object per
+ * line or a list. Files of single voters can be concatenated.
+ */
+import * as z from 'zod'
+import {
+  csvLine,
+  fromHex,
+  ok,
+  plainCell,
+  type Refusal,
+  type Result,
+  refuse,
+  toHex,
+} from '../../../core/base/index.ts'
+import {
+  type Enrolment,
+  type EnrolmentTexts,
+  enrolmentTexts,
+  isCredential,
+  verifyEnrolment,
+} from '../../../core/election/index.ts'
+import { headingKey, kindOf } from '../reading/headings.ts'
+import { readList } from '../reading/read.ts'
+import { readTextBytes } from '../reading/text.ts'
+import { cleanName, faultOfName } from './names.ts'
+import { credentialsOf, faultOfUnread } from './unread.ts'
+
+/** An entry and its place. `enrolment` is undefined if the entry is malformed. */
+export interface EnrolmentEntry {
+  /** `line 3`, or `entry 3` in a JSON list. */
+  readonly place: string
+  readonly enrolment: Enrolment | undefined
+  /** Whether a workbook hides the row. */
+  readonly isHidden?: boolean
+}
+
+const CREDENTIAL_BYTES = 32
+const PROOF_BYTES = 64
+
+const TEXTS = z.looseObject({ name: z.string(), credential: z.string(), proof: z.string() })
+
+/** Encodes an enrolment as a line of CSV. */
+export function enrolmentLine(enrolment: Enrolment): string {
+  const { name, credential, proof } = enrolmentTexts(enrolment)
+  return csvLine([name, credential, proof])
+}
+
+/** Verifies an entry. A spreadsheet program may have changed the blanks of the name, which the proof includes. */
+export function isProven(uuid: string, enrolment: Enrolment): boolean {
+  const names = [enrolment.name, cleanName(enrolment.name)]
+  return names.some((name) => verifyEnrolment(uuid, { ...enrolment, name }).ok)
+}
+
+/** Parses the entries of a file. A malformed entry does not affect the others; text that is neither CSV nor JSON is an error. */
+export function readEnrolments(
+  bytes: Uint8Array,
+): Result<readonly EnrolmentEntry[], Refusal<'enrolments-invalid'>> {
+  const text = readTextBytes(bytes)
+  const entries =
+    text.ok && /^\s*[[{]/.test(text.value.text) ? ok(entriesInJson(text.value.text)) : entriesInList(bytes)
+  if (!entries.ok) return entries
+  if (entries.value.length === 0)
+    return refuse('enrolments-invalid', 'there is no entry in it; ask for the file again, or leave it out')
+  const read = entries.value.flatMap(({ enrolment }) =>
+    enrolment ? [{ credential: toHex(enrolment.credential), proof: toHex(enrolment.proof) }] : [],
+  )
+  // Callers refuse a malformed entry by its place, so the lines are compared only when all entries are whole.
+  const fault = read.length === entries.value.length ? faultOfUnread(bytes, read) : undefined
+  return fault === undefined ? entries : refuse('enrolments-invalid', fault)
+}
+
+/** Reads an object per line, or a list. Objects that go over several lines, and commas too many, are what editors and other programs make of them. */
+function entriesInJson(text: string): readonly EnrolmentEntry[] {
+  const whole = jsonOf(text)
+  if (Array.isArray(whole))
+    return whole.map((value: unknown, i) => ({ place: `entry ${i + 1}`, enrolment: ofJson(value) }))
+  const lines = text.split('\n').map((line, i) => ({ text: line, line: i + 1 }))
+  const isOnePerLine = jsonOf(lines.find(({ text }) => text.trim() !== '')?.text ?? '') !== undefined
+  const pieces = isOnePerLine ? lines : objectsIn(text)
+  return pieces
+    .filter(({ text }) => text.trim() !== '')
+    .map(({ text, line }) => ({ place: `line ${line}`, enrolment: ofPiece(text) }))
+}
+
+/** Splits a text into flat objects and whatever else it has except brackets and commas. */
+function objectsIn(text: string): readonly { readonly text: string; readonly line: number }[] {
+  let line = 1
+  return (text.match(/\{[^{}]*\}?|[^{]+/g) ?? []).map((piece) => {
+    const blanks = /^[\s,[\]]*/.exec(piece)?.[0] ?? ''
+    const object = {
+      text: piece.slice(blanks.length).replace(/,\s*\}$/, '}'),
+      line: line + blanks.split('\n').length - 1,
+    }
+    line += piece.split('\n').length - 1
+    return object
+  })
+}
+
+/** Reads CSV or a workbook, in which clerks may have collected the entries with a heading and more columns, or each entry in one cell. */
+function entriesInList(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
+  const list = readList(bytes)
+  if (!list.ok) return refuse('enrolments-invalid', list.error.detail)
+  const rows = list.value.sheets[0]?.rows ?? []
+  const first = rows.findIndex(({ cells }) => credentialsOf(cells.join()).length > 0)
+  // A heading below an entry came with one voter's file, and says nothing about the others.
+  const titles = rows.slice(0, first === -1 ? HEADING_ROWS_MAX : Math.min(first, HEADING_ROWS_MAX))
+  const top = titles.findIndex(({ cells }) => isHeadingOfEntries(cells))
+  const heading = rows[top]?.cells ?? []
+  const nameAt = heading.findIndex((cell) => kindOf(cell) === 'name')
+  return ok(
+    rows
+      .slice(top + 1)
+      .filter(({ cells }) => !isHeadingOfEntries(cells))
+      .map(({ number, cells, isHidden }) => ({
+        place: `line ${number}`,
+        enrolment: ofRow(cells, nameAt),
+        ...(isHidden && { isHidden }),
+      })),
+  )
+}
+
+/** Rows at the beginning that can have the heading. */
+const HEADING_ROWS_MAX = 10
+
+function isHeadingOfEntries(cells: readonly string[]): boolean {
+  return cells.some((cell) => headingKey(cell) === 'credential') && !cells.some((cell) => /\d/.test(cell))
+}
+
+/**
+ * A row is malformed if it has a second credential, or another name beside the credential. A clerk who looks at the
+ * file would read it otherwise than the program.
+ */
+function ofRow(cells: readonly string[], nameAt: number): Enrolment | undefined {
+  const entry = ofCells(cells, nameAt)
+  if (entry === undefined) return undefined
+  const own = toHex(entry.credential)
+  const credentials = cells.filter(
+    (cell) => cell !== entry.name && (isCredential(cell) || fromHex(cell, CREDENTIAL_BYTES) !== undefined),
+  )
+  if (credentials.some((cell) => cell.toLowerCase() !== own)) return undefined
+  const isTwice = credentials.length > 0 && cells.some((cell) => WHOLE_ENTRY.test(cell))
+  return isTwice && cells[Math.max(nameAt, 0)] !== entry.name ? undefined : entry
+}
+
+/** The end of a cell that has a whole entry. */
+const WHOLE_ENTRY = /,[\da-f]{64},[\da-f]{128}$/i
+
+/** The credential and the proof show by their lengths what they are. Without a heading, the name is the only other cell, or the one before them. */
+function ofCells(cells: readonly string[], nameAt: number): Enrolment | undefined {
+  const line = cells.find((cell) => WHOLE_ENTRY.test(cell))
+  if (line !== undefined) {
+    const [credential = '', proof = ''] = line.split(',').slice(-2)
+    const name = line.slice(0, -credential.length - proof.length - 2).replace(/^"([\s\S]*)"$/, '$1')
+    return ofTexts({ name: plainCell(name.replaceAll('""', '"')), credential, proof })
+  }
+  const credentialAt = cells.findIndex((cell) => fromHex(cell, CREDENTIAL_BYTES) !== undefined)
+  const proofAt = cells.findIndex((cell) => fromHex(cell, PROOF_BYTES) !== undefined)
+  const others = cells.filter((cell, i) => cell !== '' && i !== credentialAt && i !== proofAt)
+  const name = (nameAt >= 0 ? cells[nameAt] : others.length === 1 ? others[0] : cells[credentialAt - 1]) ?? ''
+  return ofTexts({ name, credential: cells[credentialAt] ?? '', proof: cells[proofAt] ?? '' })
+}
+
+function jsonOf(text: string): unknown {
+  try {
+    return JSON.parse(text) as unknown
+  } catch {
+    return undefined
+  }
+}
+
+/** Does not parse a text that is too short for a proof, because each failure is slow. */
+function ofPiece(text: string): Enrolment | undefined {
+  return text.length < 2 * PROOF_BYTES ? undefined : ofJson(jsonOf(text))
+}
+
+function ofJson(value: unknown): Enrolment | undefined {
+  const texts = TEXTS.safeParse(value)
+  return texts.success ? ofTexts(texts.data) : undefined
+}
+
+function ofTexts(texts: EnrolmentTexts): Enrolment | undefined {
+  const name = texts.name.trim()
+  const credential = fromHex(texts.credential.trim(), CREDENTIAL_BYTES)
+  const proof = fromHex(texts.proof.trim(), PROOF_BYTES)
+  if (faultOfName(name) !== undefined || credential === undefined || proof === undefined) return undefined
+  return { name, credential, proof }
+}

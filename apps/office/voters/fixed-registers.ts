@@ -1,0 +1,110 @@
+/**
+ * Remembers which register a registrar compared when it signed a roll with a command, so that a strike uses the same
+ * one. A register that arrives later could give a paper voter's name to another voter's credential.
+ *
+ * The notes are in `KEY.registers`, beside the registrar's key. Each line has an election, the hash of its roll and the
+ * fingerprint of a register. The fingerprint is an HMAC under the key, so the file says nothing about voters.
+ */
+import { createHmac } from 'node:crypto'
+import { access, constants, stat } from 'node:fs/promises'
+import { dirname } from 'node:path'
+import { toHex } from '../../../core/base/index.ts'
+import { type Exchange, isReserveOf } from '../../../core/election/any/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { OfficeError } from '../error.ts'
+import { readText, replaceFile } from '../files.ts'
+import { ROLL_BYTES_MAX } from '../limits.ts'
+import type { Pen } from '../offices.ts'
+import type { Desk } from '../prompter.ts'
+import { personKey } from './directory.ts'
+import type { Registered } from './register.ts'
+
+/**
+ * Returns whether a register can still be fixed: before the opening. A strike does not end that time, because one
+ * registrar alone can send it.
+ */
+export function mayFixRegister({ phase }: ElectionRecord): boolean {
+  return phase === 'draft' || phase === 'frozen'
+}
+
+/** Whether the key's folder takes new files. Keys are often on read-only media. Root heeds a folder's mode, too. */
+export function canNote(key: string): Promise<boolean> {
+  return Promise.all([stat(dirname(key)), access(dirname(key), constants.W_OK)]).then(
+    ([{ mode }]) => (mode & 0o222) !== 0,
+    () => false,
+  )
+}
+
+/** Returns a fingerprint that stays the same if a spreadsheet program sorts the register or saves it in another way. */
+export function fingerprintOf(register: readonly Registered[], { privateKey }: Pen): string {
+  const lines = register.map((person) => `${toHex(person.credentialOf())}\n${personKey(person)}\n`)
+  const hmac = createHmac('sha256', privateKey).update('psephos/register-fingerprint\n')
+  for (const line of lines.sort()) hmac.update(line)
+  return hmac.digest('hex')
+}
+
+async function notesOf(key: string): Promise<readonly string[]> {
+  const path = `${key}.registers`
+  return (await exists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n').filter(Boolean) : []
+}
+
+/**
+ * Notes the fingerprints of the registers of a roll, or warns that it cannot. The first ones stay, and others are
+ * refused. `key` is the path of the registrar's key.
+ */
+export async function fixRegisters(
+  key: string,
+  record: ElectionRecord,
+  rollHash: Uint8Array,
+  fingerprints: readonly string[],
+  desk: Pick<Desk, 'warn'>,
+): Promise<void> {
+  const roll = `${record.draft.uuid} ${toHex(rollHash)} `
+  const added = fingerprints.map((fingerprint) => `${roll}${fingerprint}`)
+  const notes = await notesOf(key)
+  const first = new Set(notes.filter((note) => note.startsWith(roll)))
+  if (added.every((note) => first.has(note))) return
+  if (first.size > 0)
+    throw new OfficeError(
+      'register-differs',
+      'you have already compared this roll with another register, and the first one stays. Give that one. ' +
+        'A later register could give one voter the credential of another, so ask its maker why it differs',
+    )
+  const warn = (reason: string): void =>
+    desk.warn(
+      `the register is not noted, because ${reason}. ` +
+        'So psephos roll strike cannot check that it gets the same one; ' +
+        'keep it where no other registrar can change it.',
+    )
+  if (!mayFixRegister(record)) warn('the voting has begun')
+  else if (!(await canNote(key))) warn(`${key}.registers cannot be written`)
+  else await replaceFile(`${key}.registers`, `${[...notes, ...added].join('\n')}\n`, 0o600)
+}
+
+/**
+ * Returns the exchange of each group that is not abandoned, or else its reserve. The register of the other
+ * one could have the same voters beside other tickets.
+ */
+export function heldExchanges<T extends Pick<ElectionRecord, 'phase'>>(
+  exchanges: readonly (Exchange & { readonly read: { readonly record: T } })[],
+): readonly T[] {
+  const live = exchanges.filter(({ read }) => read.record.phase !== 'abandoned')
+  return live.filter((one) => !live.some((first) => isReserveOf(one, first))).map(({ read }) => read.record)
+}
+
+/** Returns the fingerprints that were noted for the accepted rolls of these elections. */
+export async function fixedRegisters(
+  key: string,
+  records: readonly ElectionRecord[],
+): Promise<ReadonlySet<string>> {
+  const rolls = records.flatMap(({ draft, roll }) => (roll ? [`${draft.uuid} ${toHex(roll.hash)} `] : []))
+  const notes = (await notesOf(key)).filter((note) => rolls.some((roll) => note.startsWith(roll)))
+  return new Set(notes.map((note) => note.split(' ')[2] ?? ''))
+}
+
+/** Whether a roll of so many voters can follow from these exchanges. A larger one was signed despite them. */
+export function canBeExchanged(held: readonly ElectionRecord[], voters: number): boolean {
+  const ballots = held.reduce((sum, { phase, voted }) => sum + (phase === 'tallied' ? voted : 0), 0)
+  return held.length > 0 && voters <= ballots
+}

@@ -1,0 +1,131 @@
+/**
+ * Deletes the private files that `credentials.ts` and `matches.ts` wrote into a directory, and any letters
+ * there, after the letters are posted. The public roll and all other files stay.
+ */
+import { open, readdir, rm, rmdir } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import { isUuid } from '../../../core/election/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { OfficeError } from '../error.ts'
+import { unreadable } from '../files.ts'
+import { LETTERS_HEAD_BYTES, LETTERS_MARK } from '../letters/page.ts'
+import type { Desk } from '../prompter.ts'
+import { MATCHES_FILES } from './matches.ts'
+
+const CREDENTIALS: readonly string[] = ['credentials.csv', 'credentials.xlsx']
+const REGISTERS: readonly string[] = [
+  'register.csv',
+  'register.xlsx',
+  'reserve-register.csv',
+  'reserve-register.xlsx',
+  'register-for-mails.csv',
+]
+const LOST_REGISTER =
+  '  Voters who vote on paper cannot be struck off, because nobody knows which entry of the roll is theirs (--keep-register keeps register.csv).\n'
+const LOSS = `What is lost for good:
+  No letter can be printed again: a voter whose letter does not arrive cannot vote.
+${LOST_REGISTER}What is not deleted: roll.json, which is public; copies in other places, such as backups, a printer's memory, or letters that were written
+to another directory; and traces of deleted files that the disk may keep.`
+
+/** Finds the files with voting codes in a directory, letters included, or a directory that has nothing else. */
+export async function codesIn(directory: string): Promise<readonly string[]> {
+  if (!(await exists(directory))) return []
+  const { lists, single } = await privateFilesOf(directory, true)
+  const voters = join(directory, 'voters')
+  const hasOthers = (await readdir(voters).catch(() => [])).length > single.length
+  const codes = lists.filter((path) => !MATCHES_FILES.includes(basename(path)))
+  return [...(hasOthers || single.length === 0 ? single : [voters]), ...codes]
+}
+
+/** Finds the files that say which voter has which credential. */
+export async function registersIn(directory: string): Promise<readonly string[]> {
+  const paths = REGISTERS.map((name) => join(directory, name))
+  const found = await Promise.all(paths.map(exists))
+  return paths.filter((_, i) => found[i])
+}
+
+/** Says which files are deleted and what is lost, asks, and deletes them. */
+export async function forgetCredentials(
+  directory: string,
+  { keepRegister = false }: { readonly keepRegister?: boolean },
+  desk: Pick<Desk, 'agrees'>,
+): Promise<{ readonly files: number; readonly done: boolean }> {
+  const places = await placesIn(directory)
+  const found = await Promise.all(places.map((place) => privateFilesOf(place, keepRegister)))
+  // The lists are deleted last. If the work is interrupted, the next run finds the files that are left.
+  const files = [...found.flatMap(({ single }) => single), ...found.flatMap(({ lists }) => lists)]
+  if (files.length === 0)
+    throw new OfficeError('nothing-to-forget', `there are no private credentials in ${directory}`)
+  const names = found.flatMap(({ lists, single }, i) => [
+    ...lists.map((path) => `  ${path}`),
+    ...(single.length > 0 ? [`  ${join(places[i]!, 'voters')}/  ${single.length} files, one per voter`] : []),
+  ])
+  const loss = keepRegister ? LOSS.replace(LOST_REGISTER, '') : LOSS
+  if (!(await desk.agrees(`These files will be deleted:\n${names.join('\n')}\n\n${loss}`)))
+    return { files: files.length, done: false }
+  await deletePrivate(files)
+  // The directory stays if it contains other files.
+  for (const place of places) await rmdir(join(place, 'voters')).catch(() => {})
+  return { files: files.length, done: true }
+}
+
+/** The directory itself, and those of exchanges in it, which `tickets.ts` has made. */
+async function placesIn(directory: string): Promise<readonly string[]> {
+  const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
+    throw unreadable(directory, error)
+  })
+  const exchanges = entries.filter((entry) => entry.isDirectory() && isUuid(entry.name))
+  return [directory, ...exchanges.map(({ name }) => join(directory, name))]
+}
+
+/** Deletes private files and directories in this order. */
+export async function deletePrivate(paths: readonly string[]): Promise<void> {
+  for (const path of paths)
+    await rm(path, { recursive: true, force: true }).catch((error: unknown) => {
+      throw new OfficeError(
+        'file-unwritable',
+        `${path} could not be deleted. The files that are left are private: delete them yourself`,
+        error,
+      )
+    })
+}
+
+/** The lists and letters, of which the one with the credentials is the last, and the files in `voters/`. */
+async function privateFilesOf(
+  directory: string,
+  keepRegister: boolean,
+): Promise<{ readonly lists: readonly string[]; readonly single: readonly string[] }> {
+  const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
+    throw unreadable(directory, error)
+  })
+  const lists: string[] = []
+  for (const entry of entries) {
+    const path = join(directory, entry.name)
+    if (!entry.isFile()) continue
+    const isList = [...CREDENTIALS, ...MATCHES_FILES, ...(keepRegister ? [] : REGISTERS)].includes(entry.name)
+    if (isList || (entry.name.endsWith('.html') && (await isLetters(path)))) lists.push(path)
+  }
+  const voters = join(directory, 'voters')
+  const hasVoters = entries.some((entry) => entry.name === 'voters' && entry.isDirectory())
+  const single = hasVoters ? await readdir(voters, { withFileTypes: true }) : []
+  const isLast = (path: string): number => Number(CREDENTIALS.includes(basename(path)))
+  return {
+    lists: lists.sort((a, b) => isLast(a) - isLast(b)),
+    single: single
+      .filter((entry) => entry.isFile() && /^\d+-.*\.txt$/.test(entry.name))
+      .map((entry) => join(voters, entry.name)),
+  }
+}
+
+/** Whether the file has letters to voters. */
+async function isLetters(path: string): Promise<boolean> {
+  const file = await open(path, 'r').catch((error: unknown) => {
+    throw unreadable(path, error)
+  })
+  try {
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(LETTERS_HEAD_BYTES), 0, LETTERS_HEAD_BYTES, 0)
+    return buffer.toString('utf8', 0, bytesRead).includes(LETTERS_MARK)
+  } finally {
+    await file.close()
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * Says which voter each entry has enrolled. An entry does not prove who made it, so a clerk compares it with
+ * its sender. A voter's file can show one name and hold another, so all names come from the registrar's list.
+ */
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { Desk } from '../prompter.ts'
+import { writeTable } from '../spreadsheet.ts'
+import { TABLE_FORMATS, type TableFormat } from '../table-format.ts'
+import { printable } from '../text.ts'
+import type { Person } from './directory.ts'
+
+/** The place of an entry, and its voter as the registrar's list has that voter. */
+export interface Match extends Person {
+  readonly file: string
+  /** `line 3`, or `entry 3` in a JSON list. */
+  readonly place: string
+}
+
+const TABLE_NAME = 'entries-matched'
+
+/** The names that the table can have. */
+export const MATCHES_FILES: readonly string[] = TABLE_FORMATS.map((format) => `${TABLE_NAME}.${format}`)
+
+/** Voters that are named on the screen. The table has all of them. */
+export const MATCHES_SHOWN_MAX = 50
+
+/** Returns a heading and a row for each entry. */
+export function matchRows(matches: readonly Match[]): readonly (readonly string[])[] {
+  const kinds = (['id', 'email'] as const).filter((kind) => matches.some((match) => match[kind]))
+  return [
+    ['name', ...kinds.map((kind) => (kind === 'id' ? 'number' : kind)), 'place', 'file'],
+    // The sender may have named the file. In the last column, its name cannot move the others.
+    ...matches.map((match) => [
+      match.name,
+      ...kinds.map((kind) => match[kind] ?? ''),
+      match.place,
+      fileText(match.file),
+    ]),
+  ]
+}
+
+function fileText(file: string): string {
+  return printable(file).replace(/\s+/g, ' ')
+}
+
+/** Writes the table beside a new roll, in the place of an earlier roll's table. Returns its path. */
+export async function writeMatches(
+  directory: string,
+  matches: readonly Match[],
+  format: TableFormat = 'csv',
+): Promise<string> {
+  for (const name of MATCHES_FILES) await rm(join(directory, name), { force: true })
+  const path = join(directory, `${TABLE_NAME}.${format}`)
+  const rows = matchRows(matches)
+  await writeTable(path, rows[0]!, rows.slice(1), 0o600)
+  return path
+}
+
+/** Warns of each file with more than one entry. A single file is the clerk's own collection. */
+export function warnOfSharedFiles(matches: readonly Match[], desk: Pick<Desk, 'warn'>): void {
+  const files = new Map<string, Match[]>()
+  for (const match of matches) {
+    if (!files.has(match.file)) files.set(match.file, [])
+    files.get(match.file)!.push(match)
+  }
+  if (files.size < 2) return
+  for (const [file, voters] of files) {
+    if (voters.length < 2) continue
+    const names = voters.slice(0, MATCHES_SHOWN_MAX).map(voterText)
+    const more = voters.length > names.length ? ` and ${voters.length - names.length} more` : ''
+    desk.warn(
+      `one file enrols ${voters.length} voters: ${names.join(', ')}${more}. ` +
+        `If one voter sent it, leave it out and collect again. The file is ${fileText(file)}`,
+    )
+  }
+}
+
+function voterText({ name, id, email }: Person): string {
+  const detail = id ?? email
+  return detail === undefined ? `"${name}"` : `"${name}" (${detail})`
+}

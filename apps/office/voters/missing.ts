@@ -1,0 +1,48 @@
+/** The voters who have not enrolled, as `psephos enrolment roll` lists them beside its registers. */
+import { readdir } from 'node:fs/promises'
+import { basename, dirname, join, resolve } from 'node:path'
+import { isUuid } from '../../../core/election/index.ts'
+import { exists } from '../../../node/home/home.ts'
+import { readBytesAs } from '../files.ts'
+import { VOTERS_BYTES_MAX } from '../limits.ts'
+import { personKey } from './directory.ts'
+import { readRegister } from './register.ts'
+import { readVoterList, type Voter } from './voter-list.ts'
+
+/** Reads the lists of missing voters that belong to these registers. Each voter is returned once. */
+export async function missingBeside(registers: readonly string[]): Promise<readonly Voter[]> {
+  const folders = registers
+    .map((path) => dirname(resolve(path)))
+    // The register of an exchange is in a directory of its own, below the list.
+    .flatMap((folder) => (isUuid(basename(folder)) ? [folder, dirname(folder)] : [folder]))
+  const voters = new Map<string, Voter>()
+  for (const folder of new Set(folders))
+    for (const path of [join(folder, 'missing.csv'), join(folder, 'missing.xlsx')]) {
+      if (!(await exists(path))) continue
+      const list = await readBytesAs(path, VOTERS_BYTES_MAX, (bytes) =>
+        readVoterList(bytes, { nameColumn: 'name' }),
+      )
+      for (const voter of list.voters) voters.set(personKey(voter), voter)
+    }
+  return [...voters.values()]
+}
+
+/**
+ * Reads the people of the other exchanges' registers beside these. A voter with a ticket for the reserve alone is
+ * neither missing nor in the register of the exchange that was held, but can have a namesake there.
+ */
+export async function enrolledBeside(registers: readonly string[]): Promise<readonly Voter[]> {
+  const given = registers.map((path) => resolve(path))
+  const parents = given.flatMap((path) => (isUuid(basename(dirname(path))) ? dirname(dirname(path)) : []))
+  const voters = new Map<string, Voter>()
+  for (const parent of new Set(parents))
+    for (const uuid of (await readdir(parent)).filter(isUuid))
+      for (const path of [join(parent, uuid, 'register.csv'), join(parent, uuid, 'register.xlsx')]) {
+        if (given.includes(path) || !(await exists(path))) continue
+        // A file that was not asked for must not stop the command.
+        const people = await readRegister(uuid, path).catch(() => [])
+        for (const { name, id = '', email = '' } of people)
+          voters.set(personKey({ name, id, email }), { name, id, email, weight: 1n })
+      }
+  return [...voters.values()]
+}

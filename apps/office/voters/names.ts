@@ -1,0 +1,40 @@
+/** Compares and cleans the names of voters as people and programs write them. */
+import { normalised } from '../../../core/base/index.ts'
+import { VOTER_NAME_LENGTH_MAX } from '../limits.ts'
+
+/** Marks of direction and of byte order: programs put them into cells, and nobody sees them. Joiners stay, because they belong to the spelling of names. */
+const UNSEEN = /[\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff\u00ad]/g
+
+/** Writes a name with single blanks, composed accents and without marks that nobody sees. */
+export function cleanName(name: string): string {
+  return normalised(name, 'NFC').replace(UNSEEN, '').replace(/\s+/gu, ' ').trim()
+}
+
+/**
+ * Whether a mark shows letters or digits in reverse order. Telephones put the mark for left to right around
+ * copied numbers, where it changes nothing.
+ */
+export function isTurnedRound(name: string): boolean {
+  const hasRightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/.test(name)
+  return name.includes('\u202e') || (name.includes('\u202d') && hasRightToLeft)
+}
+
+/** Returns the same text for all spellings of a name: blanks, capitals, width, accents, joiners and apostrophes do not count. */
+export function nameKey(name: string): string {
+  return normalised(cleanName(name), 'NFKC')
+    .replace(/[\s\u200c\u200d]+/gu, '')
+    .replace(/[‘’ʼ`´]/g, "'")
+    .replace(/[‐‑‒–—−]/g, '-')
+    .toUpperCase()
+    .toLowerCase()
+    .replace(/\u0307/g, '')
+}
+
+/** Says what is wrong with a voter's name or id; undefined if it is valid. */
+export function faultOfName(name: string): string | undefined {
+  if (name === '') return 'no name or id'
+  if ([...name].length > VOTER_NAME_LENGTH_MAX)
+    return `the name has more than ${VOTER_NAME_LENGTH_MAX} characters`
+  if (!/[\p{L}\p{N}\p{Co}]/u.test(name)) return `"${name}" has no letter`
+  return /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(name) ? 'the name has a control character' : undefined
+}

@@ -1,0 +1,31 @@
+/** Reads the codes with which voters give up their credentials at a polling station (`core/election/paper-code.ts`). A telephone shows them, and the station scans them. */
+import { isPaperCode, parsePaperCode, plainStation, verifyPaperCode } from '../../../core/election/index.ts'
+
+/** Where a code must be from. */
+export interface PaperPlace {
+  /** The id (UUID) of the election. */
+  readonly uuid: string
+  /** The name or number that the polling station told the voters. */
+  readonly station?: string | undefined
+}
+
+/** The public credential in a code, or why the code is refused. */
+export type ReadCode = { readonly credential: Uint8Array } | { readonly fault: string }
+
+/** Reads and verifies a code. Undefined if the text is no code at all. */
+export function readPaperCode(text: string, { uuid, station = '' }: PaperPlace): ReadCode | undefined {
+  if (!isPaperCode(text)) return undefined
+  if (plainStation(station) === '')
+    return {
+      fault: 'this is the code of a voter: also name the polling station that took it, with --station NAME',
+    }
+  const parsed = parsePaperCode(text)
+  if (!parsed.ok) return { fault: `the code is damaged: ${parsed.error.detail}; scan it again` }
+  const code = parsed.value
+  if (code.election !== uuid) return { fault: `the code is for election ${code.election}` }
+  return verifyPaperCode(code, station).ok
+    ? { credential: code.credential }
+    : {
+        fault: `the code was not made for polling station "${station}": compare the name, or let the voter make a new code`,
+      }
+}

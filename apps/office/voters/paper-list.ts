@@ -1,0 +1,226 @@
+/**
+ * Says which voters the rows of a polling station's list mean, for the command and the desk. A wrong match takes
+ * out another person's ballot, and a lost row lets a voter vote twice. So each row that can mean a voter has
+ * either one voter or a doubt.
+ */
+import { fromHex } from '../../../core/base/index.ts'
+import type { Row } from '../reading/table.ts'
+import { finderOf } from './compare.ts'
+import type { Person } from './directory.ts'
+import { nameKey } from './names.ts'
+import { CREDENTIAL_BYTES } from './register.ts'
+import { nameIn, type Voter, type VoterList } from './voter-list.ts'
+
+/** A person of a register, with the same person on the list of voters, if that is known. */
+export interface Enrolled extends Person {
+  readonly listed?: Voter
+}
+
+/** All who may vote on paper. A register from log-ins or entries has only those who enrolled. */
+export interface Electorate<T extends Enrolled> {
+  readonly people: readonly T[]
+  /** The voters of the list who are in no register. */
+  readonly absent: readonly Voter[]
+}
+
+/** Joins the people of registers with the list of voters. */
+export function electorateOf<T extends Person>(
+  registered: readonly T[],
+  list: readonly Voter[],
+): Electorate<T & Enrolled> {
+  const find = finderOf(list)
+  const people = registered.map((person): T & Enrolled => {
+    const listed = find(person)
+    return listed === undefined ? person : { ...person, listed }
+  })
+  const found = new Set(people.map(({ listed }) => listed))
+  return { people, absent: list.filter((voter) => !found.has(voter)) }
+}
+
+/**
+ * Adds the voters of a list of missing voters. No registrar has compared that file with the roll, so it says
+ * nothing about a person in a register. A line is dropped only if that voter has got a credential since.
+ */
+export function electorateWithMissing<T extends Person>(
+  registered: readonly T[],
+  missing: readonly Voter[],
+): Electorate<T & Enrolled> {
+  const find = finderOf(missing)
+  // A letter's register has the cells of this list. Namesakes can share an address, or differ by a number alone.
+  const marksOf = ({ id, email }: Person): string => keysOf([id, email]).join('\n')
+  const isSame = (person: Person, voter: Voter | undefined): boolean =>
+    voter !== undefined && marksOf(person) === marksOf(voter)
+  const found = new Set(registered.filter((person) => isSame(person, find(person))).map(find))
+  return { people: registered, absent: missing.filter((voter) => !found.has(voter)) }
+}
+
+/**
+ * Why a row has no voter. `differs`: its number or address is not that of the voter with this name. `absent`: the
+ * voter is in no register. `note`: the row reads as a title, heading or sum, but names a voter.
+ */
+export type Doubt = 'unknown' | 'several' | 'differs' | 'absent' | 'note'
+
+/** What a row means. `isRenamed`: only the number or address fits, and no voter has the name. */
+type Meaning<T> =
+  | { readonly voter: T; readonly isRenamed: boolean }
+  | { readonly doubt: Doubt; readonly owner?: Person }
+
+/** A row of the list, with its text and its meaning. */
+export type PaperRow<T> = { readonly line: number; readonly written: Person } & Meaning<T>
+
+/** A row can name what all voters share. After so many looks at people, rows that fit many stay in doubt. */
+const LOOKS_MAX = 10_000_000
+const FEW_PEOPLE = 30
+
+/**
+ * Looks up all rows of a list, in their order. Titles, headings and sums that name no voter are left out. With
+ * `isWhole`, the electorate has every voter, so a name that one voter has is clear also beside an unknown number.
+ */
+export function matchPaperList<T extends Enrolled>(
+  list: VoterList,
+  electorate: Electorate<T>,
+  isWhole = false,
+): readonly PaperRow<T>[] {
+  const index = indexOf(electorate)
+  let left = LOOKS_MAX
+  const mayLook = (people: number): boolean => {
+    if (people > FEW_PEOPLE) left -= people
+    return people <= FEW_PEOPLE || left >= 0
+  }
+  const rows = list.voters.map((written, i) => ({
+    line: list.lines[i]!,
+    written,
+    ...meaningOf(written, index, isWhole, mayLook),
+  }))
+  const found = new Set(rows.flatMap((row) => ('voter' in row && !row.isRenamed ? [row.voter] : [])))
+  const isLost = ({ voter }: Candidate<T>): boolean => voter !== undefined && !found.has(voter)
+  const { sheet, heading } = list.layout
+  const leftOut = new Set([heading?.number, ...list.leftOut.map(({ line }) => line)])
+  const notes = sheet.rows
+    .filter(({ number }) => leftOut.has(number))
+    .flatMap((row): PaperRow<T>[] => {
+      const name = voterTextIn(row, list, index, isLost)
+      return name === undefined ? [] : [{ line: row.number, written: { name }, doubt: 'note' }]
+    })
+  return [...rows, ...notes].sort((a, b) => a.line - b.line)
+}
+
+/** A person, with the keys of all texts by which the register and the list of voters know them. */
+interface Candidate<T> {
+  readonly person: Person
+  /** Undefined if the person is in no register. */
+  readonly voter: T | undefined
+  readonly names: readonly string[]
+  readonly ids: readonly string[]
+  readonly emails: readonly string[]
+  readonly cells: readonly string[]
+}
+
+type Lookup<T> = (text: string) => readonly Candidate<T>[]
+
+interface Index<T> {
+  readonly byName: Lookup<T>
+  /** By name, number or e-mail address. */
+  readonly byAny: Lookup<T>
+  /** By the other columns of the list of voters. */
+  readonly byCell: Lookup<T>
+}
+
+function indexOf<T extends Enrolled>({ people, absent }: Electorate<T>): Index<T> {
+  const candidateOf = (person: Person, listed: Voter | undefined, voter?: T): Candidate<T> => ({
+    person,
+    voter,
+    names: keysOf([person.name, listed?.name]),
+    ids: keysOf([person.id, listed?.id]),
+    emails: keysOf([person.email, listed?.email]),
+    cells: keysOf(listed?.others ?? []),
+  })
+  const all = [
+    ...people.map((voter) => candidateOf(voter, voter.listed, voter)),
+    ...absent.map((listed) => candidateOf(listed, listed)),
+  ]
+  const lookupBy = (keys: (one: Candidate<T>) => readonly string[]): Lookup<T> => {
+    const groups = new Map<string, Candidate<T>[]>()
+    for (const one of all)
+      for (const key of new Set(keys(one)))
+        if (groups.has(key)) groups.get(key)!.push(one)
+        else groups.set(key, [one])
+    return (text) => groups.get(nameKey(text)) ?? []
+  }
+  return {
+    byName: lookupBy(({ names }) => names),
+    byAny: lookupBy(({ names, ids, emails }) => [...names, ...ids, ...emails]),
+    byCell: lookupBy(({ cells }) => cells),
+  }
+}
+
+function keysOf(texts: readonly (string | undefined)[]): readonly string[] {
+  return texts.map((text = '') => nameKey(text)).filter((key) => key !== '')
+}
+
+const members = new WeakMap<readonly unknown[], ReadonlySet<unknown>>()
+
+/** Like `includes`, but goes through a large group only once. */
+function has<T>(group: readonly T[], one: T): boolean {
+  if (group.length <= FEW_PEOPLE) return group.includes(one)
+  if (!members.has(group)) members.set(group, new Set(group))
+  return members.get(group)!.has(one)
+}
+
+function meaningOf<T>(
+  { name, id = '', email = '', others = [] }: Voter,
+  index: Index<T>,
+  isWhole: boolean,
+  mayLook: (people: number) => boolean,
+): Meaning<T> {
+  const named = [index.byAny(name), index.byCell(name)].find((group) => group.length > 0)
+  const owners = [index.byAny(id), index.byAny(email)].filter((group) => group.length > 0)
+  const group = named ?? owners.find(({ length }) => length === 1) ?? owners[0]
+  if (group === undefined) return { doubt: 'unknown' }
+  const [fewest, ...larger] = [group, ...owners].sort((a, b) => a.length - b.length)
+  if (!mayLook(fewest!.length)) return { doubt: 'several' }
+  const [idKey, emailKey] = [id, email].map((text) => (text === '' ? undefined : nameKey(text)))
+  const allows = (own: readonly string[], key: string | undefined): boolean =>
+    key === undefined || own.length === 0 || own.includes(key)
+  const possible = fewest!.filter(
+    (one) => allows(one.ids, idKey) && allows(one.emails, emailKey) && larger.every((all) => has(all, one)),
+  )
+  if (group.length === 1 && possible.length === 0) {
+    const { voter } = group[0]!
+    if (isWhole && owners.length === 0 && voter !== undefined) return { voter, isRenamed: false }
+    const owner = owners.find((all) => !has(all, group[0]!))?.[0]?.person
+    return { doubt: 'differs', ...(owner && { owner }) }
+  }
+  // Among people of one name, a cell must point to the voter. It is not enough that none contradicts.
+  const told = new Set(keysOf([id, email, ...others]))
+  const isTold = ({ ids, emails, cells }: Candidate<T>): boolean =>
+    [ids, emails, cells].some((keys) => keys.some((key) => told.has(key)))
+  const isClear = group.length === 1 || (owners.length > 0 && possible.length === 1)
+  const [only, second] = isClear ? possible : possible.filter(isTold)
+  if (only === undefined || second !== undefined) return { doubt: 'several' }
+  // Numbers can have moved since the register was made, so no other cell may point to a namesake.
+  const foreignCells = new Set(keysOf(others).filter((key) => !only.cells.includes(key)))
+  if (group.length > 1 && foreignCells.size > 0) {
+    const isMeant = ({ cells }: Candidate<T>): boolean => cells.some((key) => foreignCells.has(key))
+    if (!mayLook(group.length) || group.some(isMeant)) return { doubt: 'several' }
+  }
+  if (only.voter === undefined) return { doubt: 'absent' }
+  return { voter: only.voter, isRenamed: named === undefined }
+}
+
+/** Returns the text with which a title, heading or sum names a voter that `isLost` accepts. */
+function voterTextIn<T>(
+  { cells }: Row,
+  { layout: { columns }, voters }: VoterList,
+  { byName, byAny }: Index<T>,
+  isLost: (one: Candidate<T>) => boolean,
+): string | undefined {
+  const name = nameIn(cells, columns)
+  if (byAny(name).some(isLost) || fromHex(name, CREDENTIAL_BYTES) !== undefined) return name
+  const worded = [...cells, cells.join(' ')].find((text) => /\p{L}/u.test(text) && byAny(text).some(isLost))
+  if (worded !== undefined) return worded
+  // A sum can equal a voter's number. So a number counts only if the register has it in place of the name.
+  const id = columns.id === undefined ? '' : (cells[columns.id] ?? '')
+  const isNameless = (one: Candidate<T>): boolean => isLost(one) && new Set(one.names).size === 1
+  return id !== `${voters.length}` && byName(id).some(isNameless) ? id : undefined
+}

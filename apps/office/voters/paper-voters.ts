@@ -1,0 +1,237 @@
+/**
+ * The list of voters who voted on paper, as the polling station writes it: one voter per line, by the name or id on the list of voters, or by public
+ * credential, or by the code with which the voter's telephone gives up the credential.
+ */
+import { fromHex, toHex } from '../../../core/base/index.ts'
+import { OfficeError } from '../error.ts'
+import { readBytesAs } from '../files.ts'
+import { PAPER_FAULTS_MAX, VOTERS_BYTES_MAX } from '../limits.ts'
+import type { Desk } from '../prompter.ts'
+import { cellsOf, labelOf } from './compare.ts'
+import type { Person } from './directory.ts'
+import { enrolledBeside, missingBeside } from './missing.ts'
+import { nameKey } from './names.ts'
+import { readPaperCode } from './paper-codes.ts'
+import {
+  type Doubt,
+  type Enrolled,
+  electorateOf,
+  electorateWithMissing,
+  matchPaperList,
+  type PaperRow,
+} from './paper-list.ts'
+import { CREDENTIAL_BYTES, type Registered, readRegister } from './register.ts'
+import { readScans } from './scans.ts'
+import { readVoterList, type Voter, type VoterOptions } from './voter-list.ts'
+import { votersIn } from './voters-in.ts'
+
+/** A voter who voted on paper. */
+export interface PaperVoter {
+  /** The name in the file. */
+  readonly name: string
+  /** The public credential, or a ticket. */
+  readonly credential: Uint8Array
+  /** Those in other registers: a voter has a ticket for each exchange, also for one in reserve. Absent if there are none. */
+  readonly others?: readonly Uint8Array[]
+  /** How the register calls the voter, if the file does not have this name, or if that is unconfirmed. */
+  readonly registered?: string
+  /** The name and the number or address of the voter that a line with a name means. */
+  readonly label?: string
+  /** Whether the file has only a public credential or a telephone code, and no register says whose it is. */
+  readonly isNameless?: boolean
+  /** Whether the voter showed a telephone code. That gives up a credential, never a ticket. */
+  readonly isCode?: boolean
+  /** The lines of the file, if it has the voter more than once. */
+  readonly lines?: readonly number[]
+  /** Whether only files that another registrar can have made say that the line means this voter. */
+  readonly isUnconfirmed?: boolean
+}
+
+/** Options for a list of voters on paper. */
+export interface PaperOptions extends VoterOptions {
+  /** The name or number of the polling station, if the file has codes. It must then have nothing else. */
+  readonly station?: string | undefined
+  /** The path of the list of all voters. Without it, the lists of missing voters beside the registers are read. */
+  readonly voters?: string | undefined
+}
+
+/** Reads the voters of a file, each once, and looks them up in the registers by number, e-mail address or name. */
+export async function readPaperVoters(
+  uuid: string,
+  file: string,
+  registers: readonly string[],
+  options: PaperOptions,
+  desk: Pick<Desk, 'confirms'>,
+): Promise<readonly PaperVoter[]> {
+  const { station } = options
+  if (station !== undefined) {
+    const scans = await readScans(file, { uuid, station })
+    const holderOf = holdersAmong(await readRegisters(uuid, registers))
+    return eachOnce(
+      scans.map(({ line, credential }) => [
+        line,
+        { ...byCredential(credential, holderOf(credential)), isCode: true },
+      ]),
+    )
+  }
+  const list = await votersIn(file, options, desk)
+  const people = await readRegisters(uuid, registers)
+  const holderOf = holdersAmong(people)
+  const all = await listedVoters(registers, options)
+  // A file of voting codes has every voter.
+  const isWhole = all.length > 0 || people.every(({ isSecret }) => isSecret)
+  const electorate =
+    options.voters === undefined
+      ? electorateWithMissing(people, [...all, ...(await enrolledBeside(registers))])
+      : electorateOf(people, all)
+  const rows = matchPaperList(list, electorate, isWhole)
+  const notes = rows.flatMap((row) =>
+    'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],
+  )
+  if (notes.length > 0) throw new OfficeError('voters-invalid', `${file}: ${listed(notes)}${REASONS.note}`)
+  const faults: string[] = []
+  const voters: [number, PaperVoter][] = []
+  const codeFaults: string[] = []
+  for (const row of rows) {
+    const { line, written: voter } = row
+    const code = readPaperCode(voter.name, { uuid })
+    if (code !== undefined && 'fault' in code) {
+      codeFaults.push(`line ${line}: ${code.fault}`)
+      continue
+    }
+    const bare = fromHex(voter.name, CREDENTIAL_BYTES)
+    const found = bare === undefined ? personIn(row, options) : byCredential(bare, holderOf(bare))
+    if (typeof found === 'string') faults.push(`line ${line}: "${voter.name}"${found}`)
+    else voters.push([line, found])
+  }
+  if (codeFaults.length > 0)
+    throw new OfficeError('paper-code-invalid', `${file}: ${listed(codeFaults)}; nobody was struck off`)
+  if (faults.length === 0) return eachOnce(voters)
+  throw new OfficeError(
+    'voters-unknown',
+    registers.length === 0
+      ? `${file} has names of voters; also give the register that says who has which credential, with --register FILE`
+      : `${file}: no register has a credential for ${listed(faults)}; nobody was struck off`,
+  )
+}
+
+/** Returns each voter once, with the lines of those who stand in the file more than once. */
+function eachOnce(found: readonly (readonly [line: number, voter: PaperVoter])[]): readonly PaperVoter[] {
+  const groups = new Map<string, { readonly voter: PaperVoter; readonly lines: number[] }>()
+  for (const [line, voter] of found) {
+    const key = toHex(voter.credential)
+    if (!groups.has(key)) groups.set(key, { voter, lines: [] })
+    groups.get(key)!.lines.push(line)
+  }
+  return [...groups.values()].map(({ voter, lines }) => (lines.length > 1 ? { ...voter, lines } : voter))
+}
+
+async function listedVoters(
+  registers: readonly string[],
+  { voters }: PaperOptions,
+): Promise<readonly Voter[]> {
+  if (voters === undefined) return missingBeside(registers)
+  // The options for columns are about the station's list.
+  const read = (bytes: Uint8Array): ReturnType<typeof readVoterList> =>
+    readVoterList(bytes, { hiddenRows: 'keep' })
+  return (await readBytesAs(voters, VOTERS_BYTES_MAX, read)).voters
+}
+
+/** What follows the text of a line in a message. */
+const REASONS: Readonly<Record<Doubt, string>> = {
+  unknown: '',
+  several:
+    ' (several voters have this name; add their numbers, and remove or correct a cell that fits a namesake)',
+  differs:
+    ' (the register has this name with another number or address; if it is the same person, correct the line ' +
+    'or add --voters, and if it is a person who has not enrolled, delete it)',
+  absent:
+    ' (this voter is on the list of voters; check with your own list, --voters, and only then delete the ' +
+    'line if the voter has not enrolled)',
+  note:
+    ' looks like a title, heading or sum, but is also a voter. If the voter voted on paper, write the ' +
+    "voter's number or public credential in place of the name, below the heading. If not, delete or reword the line",
+}
+
+/** Returns the voter that a row names, or the reason to add to the fault. */
+function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): PaperVoter | string {
+  if ('doubt' in row)
+    return row.owner
+      ? ` (the number or address on this line belongs to "${row.owner.name}")`
+      : REASONS[row.doubt]
+  const { voter: found, written: line } = row
+  const isNamed = nameKey(found.name) === nameKey(line.name)
+  const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
+  // The registrar's own list must have the line's number or address, or else its name. Without that list, a
+  // number that the register lacks can be that of a namesake who was left out of the list of missing voters.
+  const isUnconfirmed =
+    options.voters === undefined
+      ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))
+      : found.listed === undefined ||
+        !(marks.length > 0 ? marks : [nameKey(line.name)]).some((key) => cellsOf(found.listed!).includes(key))
+  const others = found.others.map((other) => other.credentialOf())
+  return {
+    name: line.name,
+    credential: found.credentialOf(),
+    label: labelOf(found.listed ?? found),
+    ...(others.length > 0 && { others }),
+    ...((!isNamed || isUnconfirmed) && { registered: labelOf(found) }),
+    ...(isUnconfirmed && { isUnconfirmed }),
+  }
+}
+
+function byCredential(credential: Uint8Array, holder: Person | undefined): PaperVoter {
+  const name = toHex(credential)
+  return holder ? { name, credential, registered: labelOf(holder) } : { name, credential, isNameless: true }
+}
+
+/**
+ * Returns a function that finds the holder of a credential. The table is made at the first call, because that can be
+ * slow.
+ */
+function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Person | undefined {
+  let holders: ReadonlyMap<string, Person> | undefined
+  return (credential) => {
+    holders ??= new Map(
+      people.flatMap((person) => [person, ...person.others]).map((one) => [toHex(one.credentialOf()), one]),
+    )
+    return holders.get(toHex(credential))
+  }
+}
+
+/** Joins the first faults, and counts the others. */
+export function listed(faults: readonly string[]): string {
+  const more = faults.length > PAPER_FAULTS_MAX ? `; and ${faults.length - PAPER_FAULTS_MAX} more` : ''
+  return `${faults.slice(0, PAPER_FAULTS_MAX).join('; ')}${more}`
+}
+
+/** A voter in one or more registers. */
+interface Found extends Registered {
+  /** The same person in later registers. */
+  readonly others: Registered[]
+}
+
+/** Reads all registers. People of one name are one person if they have the same number or address, but not within a register. */
+async function readRegisters(uuid: string, files: readonly string[]): Promise<readonly Found[]> {
+  const people: Found[] = []
+  const known = new Map<string, Found>()
+  for (const file of files) {
+    const own: Found[] = (await readRegister(uuid, file)).map((person) => ({ ...person, others: [] }))
+    for (const person of own) {
+      const before = known.get(keyOf(person))
+      if (before === undefined) people.push(person)
+      else before.others.push(person)
+    }
+    for (const person of own)
+      if (hasMark(person) && !known.has(keyOf(person))) known.set(keyOf(person), person)
+  }
+  return people
+}
+
+function hasMark({ id = '', email = '' }: Registered): boolean {
+  return id !== '' || email !== ''
+}
+
+function keyOf({ name, id = '', email = '' }: Registered): string {
+  return JSON.stringify([name, id, email])
+}

@@ -1,0 +1,70 @@
+/**
+ * Who has taken part in an election, and how: joins a register with the certified board and the registrars' lists of voters on paper. The result says nothing about
+ * times. It names people, so it belongs to the office that keeps the register, and to nobody else.
+ */
+
+import { archivedBallots, type Client } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { fetchArchive } from '../audit/export.ts'
+import { sourceOfShared } from '../audit/file-source.ts'
+import { withTemporaryFile } from '../audit/temporary-file.ts'
+import { OfficeError, ofFile, orFail } from '../error.ts'
+import { type NetworkOptions, withNetwork } from '../network.ts'
+import type { Desk } from '../prompter.ts'
+import type { Person } from './directory.ts'
+import { readRegister } from './register.ts'
+
+/** How a voter has taken part: with an electronic ballot that counts, on paper, or not at all. */
+export type Way = 'electronic' | 'paper' | 'none'
+
+/** A voter of a register. */
+export interface Participant extends Person {
+  /** The public credential in hexadecimal. */
+  readonly credential: string
+  readonly way: Way
+}
+
+/** Reads how each voter of a register has taken part until now, in the order of the register. `register` is the path of its file. */
+export async function readParticipation(
+  uuid: string,
+  register: string,
+  options: NetworkOptions,
+  desk: Desk,
+): Promise<readonly Participant[]> {
+  const people = await readRegister(uuid, register)
+  return withNetwork(options, desk, async ({ client }) => {
+    const electronic = await voterCredentials(client, uuid, desk)
+    // Read after the ballots: a voter who is struck off meanwhile is one on paper.
+    const paper = orFail(await client.struckOff(uuid))
+    const voters = people.map(({ credentialOf, ...person }): Participant => {
+      const credential = toHex(credentialOf())
+      const way = paper.has(credential) ? 'paper' : electronic.has(credential) ? 'electronic' : 'none'
+      return { ...person, credential, way }
+    })
+    const known = new Set(voters.map(({ credential }) => credential))
+    const strangers = [...electronic, ...paper].filter((credential) => !known.has(credential)).length
+    if (strangers === 0) return voters
+    throw new OfficeError(
+      'register-differs',
+      `${strangers} people have voted who are not in ${register}: it belongs to another roll than the one that the registrars have accepted`,
+    )
+  })
+}
+
+/** Milliseconds that a closed election may take to take the ballots of voters on paper off its board: some blocks. */
+const SORTING_TIMEOUT_MS = 60_000
+
+/** The public credentials, in hexadecimal, that have a ballot on the board. Empty before the opening. */
+async function voterCredentials(client: Client, uuid: string, desk: Desk): Promise<ReadonlySet<string>> {
+  const isWhole = ({ phase }: ElectionRecord): boolean => phase !== 'sorting'
+  const { board, ballots } = orFail(await client.waitFor(uuid, isWhole, SORTING_TIMEOUT_MS)).record
+  if (board === undefined || ballots === 0) return new Set()
+  return withTemporaryFile(async (file) => {
+    await fetchArchive(client, uuid, file, desk)
+    const credentials = new Set<string>()
+    for (const ballot of archivedBallots(sourceOfShared(file.shared())))
+      credentials.add(ofFile('the archive', ballot).credential)
+    return credentials
+  })
+}

@@ -1,0 +1,79 @@
+/**
+ * A *register* says which voter has which credential. It is the `register.csv` or `credentials.csv` of `credentials generate`, or the entries that voters handed in
+ * (`credentials enrol`); each has a name and a credential per line.
+ */
+import { fromHex } from '../../../core/base/index.ts'
+import {
+  credentialSecret,
+  isCredential,
+  publicCredential,
+  type SealedLine,
+} from '../../../core/election/index.ts'
+import { OfficeError, ofFile } from '../error.ts'
+import { readInput } from '../files.ts'
+import { CREDENTIALS_BYTES_MAX } from '../limits.ts'
+import { readTextBytes } from '../reading/text.ts'
+import { readHolders } from './credentials-file.ts'
+import type { Person } from './directory.ts'
+import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
+import { openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
+
+/** A voter in a register. */
+export interface Registered extends Person {
+  /** Returns the public credential. It is derived from a private one only when it is needed, because that is slow. */
+  credentialOf(): Uint8Array
+  /** Whether the file has the private credential. */
+  readonly isSecret?: boolean
+}
+
+/** A register that was read. */
+export interface RegisterFile {
+  readonly people: readonly Registered[]
+  /**
+   * Checks that the holders of the private credentials vouch for every line, by a seal or by their entries.
+   * Returns what they say about the roll, or undefined if nothing shows who wrote the file.
+   */
+  proven(): Partial<SealedFor> | undefined
+}
+
+/** Bytes of a public credential. */
+export const CREDENTIAL_BYTES = 32
+
+/** Reads the voters of a register in the order of the file. `uuid` is empty if the election is not known. */
+export async function readRegister(uuid: string, file: string): Promise<readonly Registered[]> {
+  return (await readRegisterFile(uuid, file)).people
+}
+
+/** The same for a register whose author is not known. */
+export async function readRegisterFile(uuid: string, file: string): Promise<RegisterFile> {
+  const bytes = await readInput(file, CREDENTIALS_BYTES_MAX)
+  const invalid = (detail: string): OfficeError => new OfficeError('register-invalid', `${file}: ${detail}`)
+  const text = readTextBytes(bytes)
+  const isJson = text.ok && /^\s*[[{]/.test(text.value.text)
+  const entries = readEnrolments(bytes)
+  // A voter's file is read as `credentials collect` reads it. A second reading could find another name or key.
+  const isEntry = ({ enrolment }: EnrolmentEntry): boolean =>
+    enrolment !== undefined && (uuid === '' || isProven(uuid, enrolment))
+  if (isJson || (entries.ok && isEntry(entries.value[0]!))) {
+    const all = ofFile(file, entries)
+    const people = all.map(({ place, enrolment }) => {
+      if (enrolment === undefined) throw invalid(`${place}: this is not a complete entry`)
+      return { name: enrolment.name, credentialOf: () => enrolment.credential }
+    })
+    return { people, proven: () => (uuid !== '' && all.every(isEntry) ? { uuid } : undefined) }
+  }
+  const holders = readHolders(bytes)
+  if (!holders.ok) throw invalid(holders.error.detail)
+  const people = holders.value.map(({ line, credential, columns: _, ...person }): Registered => {
+    const known = fromHex(credential, CREDENTIAL_BYTES)
+    // Do not put the cell into the error, because it may be a private credential.
+    if (known === undefined && !isCredential(credential))
+      throw invalid(`line ${line}: there is no valid credential`)
+    if (known !== undefined) return { ...person, credentialOf: () => known }
+    const credentialOf = (): Uint8Array => publicCredential(credentialSecret(uuid, credential))
+    return { ...person, credentialOf, isSecret: true }
+  })
+  const seal = holders.value.find(({ columns }) => columns[SEAL_COLUMN])?.columns[SEAL_COLUMN]
+  const lines = (): readonly SealedLine[] => people.map((one) => sealedLine(one, one.credentialOf()))
+  return { people, proven: () => (seal === undefined ? undefined : openSeal(lines(), seal)) }
+}

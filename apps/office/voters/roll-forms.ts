@@ -1,0 +1,22 @@
+/**
+ * A roll in which every voter has one vote has two forms, with two hashes: without weights, and with weights
+ * of 1. Any registrar can publish the other form, and the same codes vote under both.
+ */
+import { toHex } from '../../../core/base/index.ts'
+import { payloadHash } from '../../../core/election/index.ts'
+
+/** Returns the hash of a roll file in hexadecimal, or `wanted` if that is the hash of its other form. */
+export function formHash(text: string, wanted?: string): string {
+  const json = text.trimEnd()
+  const hash = toHex(payloadHash(json))
+  if (wanted === undefined || hash === wanted) return hash
+  const bare = json.replaceAll(',1"', '"')
+  if (/,\d/.test(bare)) return hash
+  const other = bare === json ? json.replace(/[\da-f]{64}/g, '$&,1') : bare
+  return toHex(payloadHash(other)) === wanted ? wanted : hash
+}
+
+/** Returns whether a roll file has the credentials and weights of the roll with this hash. */
+export function isRollOf(text: string, hash: string): boolean {
+  return formHash(text, hash) === hash
+}

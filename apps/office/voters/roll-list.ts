@@ -1,0 +1,240 @@
+/** Reads a registrar's own list of voters and the registers of a roll, and compares the roll with them. */
+
+import type { Client } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { exchangeIn } from '../../../core/election/any/index.ts'
+import { type RollEntry, rollDigest } from '../../../core/election/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail, usageError } from '../error.ts'
+import {
+  noteHolders,
+  otherExchanges,
+  requireOneGroupEach,
+  type Signer,
+  splitRegisters,
+} from '../exchange/groups.ts'
+import type { Desk } from '../prompter.ts'
+import {
+  type ComparedPeople,
+  type ComparedVoter,
+  compareNumbers,
+  comparePeople,
+  quotedNames,
+} from './compare.ts'
+import { canBeExchanged, fingerprintOf, fixRegisters, heldExchanges } from './fixed-registers.ts'
+import { type Registered, type RegisterFile, readRegisterFile } from './register.ts'
+import { type SealedFor, unprovenText } from './seal.ts'
+import type { VoterList, VoterOptions } from './voter-list.ts'
+import { votersIn } from './voters-in.ts'
+
+/** The files with which a registrar compares a roll. */
+export interface ListOptions extends VoterOptions {
+  /** The registrar's own list of voters. */
+  readonly voters?: string
+  /** The files that say who has which credential of the roll. Without them, only numbers and weights are compared. */
+  readonly register?: readonly string[]
+  /** Accepts a roll that leaves out voters of the list, and names them. */
+  readonly missing?: 'omit'
+  /** For a register without a seal: `refuse` throws, `trust` says nothing. The default is a warning. */
+  readonly unproven?: 'refuse' | 'trust'
+}
+
+/** What was compared with the list of voters. */
+export interface Comparison {
+  readonly compared: 'nothing' | 'numbers' | 'people'
+  /** The voters on the roll, if the people were compared. */
+  readonly people: readonly ComparedVoter[]
+  /** The content of each register. */
+  readonly registers: readonly (readonly Registered[])[]
+}
+
+/** The election or exchange that a roll is for, and the registrar if the roll is to be signed. */
+export interface RollPlace {
+  readonly client: Client
+  readonly record: ElectionRecord
+  readonly signer?: Signer
+}
+
+/** A roll, and the file that it was read from. */
+interface ComparedRoll {
+  readonly file: string
+  readonly entries: readonly RollEntry[]
+  readonly isWeighted: boolean
+  readonly hash: Uint8Array
+}
+
+/** The people in the file `voters`, if the options name one. */
+export interface WithList {
+  readonly listed: VoterList['voters'] | undefined
+}
+
+/** Adds the list of voters to the options, so that it is read and shown only once. */
+export async function withList<T extends ListOptions>(options: T, desk: Desk): Promise<T & WithList> {
+  const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, desk)
+  return { ...options, listed: list?.voters }
+}
+
+/** Compares as much as the options allow, and throws if something differs. For a signer, notes the registers. */
+export async function compareWithList(
+  roll: ComparedRoll,
+  place: RollPlace | undefined,
+  options: ListOptions & WithList & { readonly despiteExchange?: boolean },
+  desk: Desk,
+): Promise<Comparison> {
+  const { file, entries, hash } = roll
+  const { voters: path, listed: list, register: files = [], despiteExchange = false } = options
+  if (path === undefined && files.length > 0)
+    throw usageError('--register needs your own list of voters to compare it with: add --voters FILE')
+  const mayOmit = options.missing === 'omit'
+  if (mayOmit && files.length === 0)
+    throw usageError('--missing omit names the voters who are left out: add --voters FILE --register FILE')
+  if (path === undefined || list === undefined) return { compared: 'nothing', people: [], registers: [] }
+  if (files.length === 0) {
+    compareNumbers(file, entries, path, list)
+    return { compared: 'numbers', people: [], registers: [] }
+  }
+  if (place !== undefined) await requireNoExchanges(place, entries.length)
+  const { record, signer } = place ?? {}
+  const uuid = record?.draft.uuid ?? ''
+  const read: RegisterFile[] = []
+  for (const one of files) read.push(await readRegisterFile(uuid, one))
+  const all = read.map(({ people }) => people)
+  const exchange = record && exchangeIn(record.draft.questions)
+  const others = place === undefined ? [] : await otherExchanges(place.client, place.record)
+  const { own: registers, given } = splitRegisters(all, hash, others, list, signer)
+  const found = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
+  const proofs = read.map((one) => one.proven())
+  const own = proofs.filter((_, i) => registers.includes(all[i]!))
+  const isOpen = !exchange && !record?.roll
+  for (const [i, people] of all.entries())
+    if (registers.includes(people)) requireOwnRoll(roll, uuid, proofs[i], people.length, isOpen)
+  const people = found.voters
+  const holders = exchange && {
+    uuid,
+    hash,
+    exchange,
+    people,
+    tickets: entries.map(({ credential }) => toHex(credential)),
+  }
+  const groups = { others, given, list, signer, despiteExchange }
+  const comparedRolls = holders === undefined ? [] : await requireOneGroupEach(holders, groups, desk)
+  warnOfGaps(found, desk)
+  if (options.unproven !== 'trust')
+    await judgeUnproven(
+      files.filter((_, i) => proofs[i] === undefined),
+      options,
+      signer !== undefined,
+      desk,
+    )
+  if (isOpen) await judgeParts(own, signer !== undefined, desk)
+  if (signer !== undefined && record !== undefined) {
+    if (record.roll === undefined) await requireConsent(found, desk)
+    const fingerprints = registers.map((register) => fingerprintOf(register, signer.pen))
+    await fixRegisters(signer.key, record, hash, fingerprints, desk)
+    if (holders !== undefined) await noteHolders(signer, holders, comparedRolls)
+  }
+  return { compared: 'people', people, registers }
+}
+
+/**
+ * Fails if a sealed register was made for another election, or for the same credentials in the other form
+ * or with other weights. Once a roll is accepted, only the election matters.
+ */
+function requireOwnRoll(
+  { file, entries, isWeighted }: ComparedRoll,
+  uuid: string,
+  sealed: Partial<SealedFor> | undefined,
+  lines: number,
+  comparesForm: boolean,
+): void {
+  if (uuid !== '' && (sealed?.uuid ?? uuid) !== uuid)
+    throw new OfficeError(
+      'register-unfit',
+      `the register was made for election ${sealed?.uuid}, so its codes cannot vote in ${uuid}. Ask for new codes`,
+    )
+  if (!comparesForm || lines !== entries.length || sealed?.roll === undefined) return
+  if (sealed.isWeighted !== isWeighted || sealed.roll !== rollDigest(entries))
+    throw new OfficeError(
+      'register-unfit',
+      `${file} is a changed copy of the roll that the register was made for. ` +
+        'Take roll.json from the registrar who made the codes',
+    )
+}
+
+/** Warns if a sealed register is only a part of a roll, unless the rest are entries of voters. */
+async function judgeParts(
+  proofs: readonly (Partial<SealedFor> | undefined)[],
+  signs: boolean,
+  desk: Desk,
+): Promise<void> {
+  const sealed = proofs.filter((proof) => proof?.roll !== undefined)
+  const unproven = proofs.filter((proof) => proof === undefined)
+  if (sealed.length === 0 || sealed.length + unproven.length === 1) return
+  desk.warn(
+    'NOT CHECKED: a sealed register covers only a part of this roll, so its codes may be outdated. ' +
+      'Ask the registrar who made them whether it will send them for this roll.',
+  )
+  if (signs && !(await desk.confirms(['You are about to sign a roll that was put together from parts.'])))
+    throw new OfficeError('not-confirmed', 'nothing was signed. Ask the registrar who made the codes')
+}
+
+/** Warns of registers that anybody could have written, and asks before one is used for a signature. */
+async function judgeUnproven(
+  files: readonly string[],
+  { unproven }: ListOptions,
+  signs: boolean,
+  desk: Desk,
+): Promise<void> {
+  if (files.length === 0) return
+  if (unproven === 'refuse') throw new OfficeError('register-unproven', 'the register has no valid seal')
+  for (const file of files) desk.warn(unprovenText(file))
+  if (signs && !(await desk.confirms(['You are about to rely on a register without a valid seal.'])))
+    throw new OfficeError(
+      'not-confirmed',
+      'nothing was signed. Ask for the register as it was made with the codes',
+    )
+}
+
+/** Fails if the roll comes from exchanges. Any register of such a roll is invented. */
+async function requireNoExchanges({ client, record: { draft } }: RollPlace, voters: number): Promise<void> {
+  const exchanges = orFail(await client.exchanges(orFail(await client.election(draft.uuid))))
+  if (!canBeExchanged(heldExchanges(exchanges), voters)) return
+  throw new OfficeError(
+    'register-unfit',
+    `election ${draft.uuid} has exchanges, so no register can say whose credential is whose. ` +
+      'Leave out --register. If another registrar sent you a register of this roll, tell the others',
+  )
+}
+
+/** Asks before a registrar signs a roll that lacks people, because an accepted roll cannot be changed. */
+async function requireConsent({ withoutTicket, omitted }: ComparedPeople, desk: Desk): Promise<void> {
+  const what = 'You are about to sign a roll without these voters. Nobody can add them once it is accepted.'
+  if (omitted.length + withoutTicket.length === 0) return
+  if (await (omitted.length > 0 ? desk.agrees(what) : desk.confirms([what]))) return
+  throw new OfficeError(
+    'not-confirmed',
+    'nothing was signed. Compare the roll with entries or evidence that you have collected yourself; ' +
+      'to sign without being asked, add --yes',
+  )
+}
+
+/** Says what the list of voters does not confirm. */
+function warnOfGaps({ withoutTicket, omitted, aliased }: ComparedPeople, desk: Desk): void {
+  if (withoutTicket.length > 0)
+    desk.warn(
+      `${withoutTicket.length} voters of this weight have no ticket for this exchange: ` +
+        `${quotedNames(withoutTicket)}. Make sure that they are in another group, or did not enrol.`,
+    )
+  // All are named, so that the maker of the roll cannot hide one behind the others.
+  if (omitted.length > 0)
+    desk.warn(
+      `${omitted.length} voters of your list are not on the roll: ` +
+        `${omitted.map((name) => `"${name}"`).join(', ')}. Make sure that none of them has enrolled. ` +
+        'Give --voters to psephos roll strike, too, because the register does not have them.',
+    )
+  if (aliased.length > 0)
+    desk.warn(
+      `NOT COMPARED: the register gives ${aliased.length} voters a number or an address that your list ` +
+        `does not have for them: ${quotedNames(aliased)}. Do not strike off a voter by these alone.`,
+    )
+}

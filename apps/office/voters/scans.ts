@@ -1,0 +1,72 @@
+/**
+ * Reads the file into which a polling station scans the codes of voters. Voters choose what a scanner reads, so
+ * the file is no table: each line is verified by itself, and only line 1 can be a heading.
+ */
+import { isPaperCode } from '../../../core/election/index.ts'
+import { OfficeError, ofFile } from '../error.ts'
+import { readInput } from '../files.ts'
+import { VOTERS_BYTES_MAX } from '../limits.ts'
+import { kindOf } from '../reading/headings.ts'
+import { rawLines } from '../reading/raw-lines.ts'
+import { isZip, readWorkbook } from '../reading/workbook.ts'
+import { type PaperPlace, type ReadCode, readPaperCode } from './paper-codes.ts'
+
+const NO_CODE =
+  'this is not the code of a voter. If a clerk wrote it, put it into a separate file, without --station'
+const JOINED = 'a code shares this line with other text; keep the code, on a line of its own'
+
+/** A credential that a code gives up, and the line of the code. */
+interface Scan {
+  readonly line: number
+  readonly credential: Uint8Array
+}
+
+/** Returns the credentials that the codes give up. Throws with all lines that are not valid codes. */
+export async function readScans(file: string, place: PaperPlace): Promise<readonly Scan[]> {
+  const credentials: Scan[] = []
+  const faults = new Map<string, number[]>()
+  for (const { line, text } of await scansIn(file)) {
+    if (text.trim() === '' || (line === 1 && isHeadingOfScans(text))) continue
+    const code = codeIn(text, place)
+    if ('credential' in code) credentials.push({ line, credential: code.credential })
+    else if (faults.has(code.fault)) faults.get(code.fault)!.push(line)
+    else faults.set(code.fault, [line])
+  }
+  if (faults.size > 0) {
+    const named = [...faults].map(
+      ([fault, lines]) => `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}: ${fault}`,
+    )
+    throw new OfficeError(
+      'paper-code-invalid',
+      `${file}: ${named.join('; ')}; nobody was struck off. Correct or delete these lines, and try again`,
+    )
+  }
+  if (credentials.length === 0) throw new OfficeError('voters-invalid', `${file}: there is no voter in it`)
+  return credentials
+}
+
+async function scansIn(file: string): Promise<readonly { readonly line: number; readonly text: string }[]> {
+  const bytes = await readInput(file, VOTERS_BYTES_MAX)
+  // The name must say so, too, because the first scan can begin like a workbook.
+  if (!(/\.(?:xlsx|ods)$/i.test(file) && isZip(bytes)))
+    return rawLines(bytes).map((text, i) => ({ line: i + 1, text }))
+  return ofFile(file, readWorkbook(bytes)).flatMap(({ rows }) =>
+    rows.flatMap(({ number, cells }) => cells.map((text) => ({ line: number, text }))),
+  )
+}
+
+/** Whether a text is a word such as "name" or "code", and has no room for a code. */
+function isHeadingOfScans(text: string): boolean {
+  return /^[a-z ]+$/i.test(text) && kindOf(text) !== undefined
+}
+
+function codeIn(scan: string, place: PaperPlace): ReadCode {
+  // Spreadsheet programs add quotation marks and a separator.
+  const text = scan
+    .trim()
+    .replace(/[,;]$/, '')
+    .replace(/^"(.*)"$/, '$1')
+  const last = text.lastIndexOf('psephos:')
+  if (last > 0 && isPaperCode(text.slice(last))) return { fault: JOINED }
+  return readPaperCode(text, place) ?? { fault: NO_CODE }
+}

@@ -1,0 +1,52 @@
+/**
+ * The column `seal` of a register. One of its cells proves that the holder of the private credentials wrote
+ * the register. A roll is public and any registrar can publish it, so the chain does not show who that is.
+ */
+import { fromBase64, toBase64 } from '../../../core/base/index.ts'
+import {
+  createSeal,
+  credentialSecret,
+  type SealedLine,
+  type SealedRegister,
+  verifySeal,
+} from '../../../core/election/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { type Person, personKey } from './directory.ts'
+
+/** The heading of the column. */
+export const SEAL_COLUMN = 'seal'
+
+/** The uuid, whether the roll has weights, its digest, and the proof. */
+const CELL = /^seal:([^:]+):([01]):([\da-f]{64}):([^:]+)$/
+
+/** The roll that a sealed register was made for. */
+export type SealedFor = Omit<SealedRegister, 'lines'>
+
+/** Returns what a seal covers of a line: all by which a voter is found, in any spelling. */
+export function sealedLine(person: Person, credential: Uint8Array): SealedLine {
+  return { credential, owner: personKey(person) }
+}
+
+/** Returns the cell with the seal. `credentials` are the private ones, in the order of the lines. */
+export function sealCell(register: SealedRegister, credentials: readonly string[]): string {
+  const { uuid, isWeighted, roll } = register
+  const seal = createSeal(register, (i) => credentialSecret(uuid, credentials[i]!), systemRandom)
+  return `seal:${uuid}:${Number(isWeighted)}:${roll}:${toBase64(seal)}`
+}
+
+/** Returns what a cell says about the roll, if it has the seal of these lines. */
+export function openSeal(lines: readonly SealedLine[], cell: string): SealedFor | undefined {
+  const [, uuid = '', weighted, roll = '', proof = ''] = CELL.exec(cell) ?? []
+  const sealedFor = { uuid, isWeighted: weighted === '1', roll }
+  const seal = fromBase64(proof)
+  return seal !== undefined && verifySeal({ ...sealedFor, lines }, seal) ? sealedFor : undefined
+}
+
+/** Says that nothing shows who wrote a register, and what to do. */
+export function unprovenText(file: string): string {
+  return (
+    `NOT CHECKED: who wrote ${file}. It has no valid seal, so any registrar could have invented it, ` +
+    'also the one that published the roll. Use it only if you made it yourself. Otherwise ask every other ' +
+    'registrar who made the codes, and use it only if all name the one that gave it to you.'
+  )
+}

@@ -1,0 +1,42 @@
+/** Waits for a registrar's lists of voters on paper. */
+import type { ElectionRecord, Transaction } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../error.ts'
+import { ON_ITS_WAY_MS } from '../limits.ts'
+import type { Connection } from '../network.ts'
+import { DoubtfulRefusal, send } from '../transact.ts'
+
+/**
+ * Waits until `isDone` accepts the record, or until most peers say that no list has a new voter. A list that
+ * peers have taken never becomes final if other registrars' lists for the same tickets come first.
+ */
+export async function waitForLists(
+  { client }: Pick<Connection, 'client'>,
+  uuid: string,
+  lists: readonly Transaction[],
+  isDone: (record: ElectionRecord) => boolean,
+  timeoutS: number,
+): Promise<ElectionRecord> {
+  const until = performance.now() + timeoutS * 1000
+  for (;;) {
+    const left = Math.max(0, Math.ceil(until - performance.now()))
+    const read = await client.waitFor(uuid, isDone, Math.min(left, ON_ITS_WAY_MS))
+    if (read.ok || read.error.code !== 'not-final-in-time') return orFail(read).record
+    if (await areNeedless({ client }, lists)) return orFail(await client.election(uuid)).record
+    if (performance.now() >= until)
+      throw new OfficeError(
+        read.error.code,
+        `the lists of voters are not final after ${timeoutS} seconds; repeat the command`,
+      )
+  }
+}
+
+/** Sends the lists again, up to the first one that may still have a new voter. */
+async function areNeedless(
+  connection: Pick<Connection, 'client'>,
+  lists: readonly Transaction[],
+): Promise<boolean> {
+  const isKnown = (error: unknown): boolean =>
+    error instanceof OfficeError && error.code === 'already-struck' && !(error instanceof DoubtfulRefusal)
+  for (const list of lists) if (!(await send(connection, [list]).then(() => false, isKnown))) return false
+  return true
+}

@@ -1,0 +1,375 @@
+/**
+ * Strikes off voters who voted on paper. A registrar can repeat this with a longer list or after an interruption, because voters who are already struck off are
+ * skipped.
+ *
+ * If the roll comes from an exchange, registers have tickets, and nobody knows whose credential is whose. Then the trustees open the tickets (`core/ledger/tickets/tickets.ts`).
+ */
+
+import type { CertifiedElection } from '../../../client/index.ts'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { exchangeIn, groupOf } from '../../../core/election/any/index.ts'
+import { isNumbers } from '../../../core/election/index.ts'
+import {
+  type ElectionRecord,
+  MIN_BATCH_TICKETS,
+  signTransaction,
+  splitStrikes,
+  splitTicketStrikes,
+  type TransactionOf,
+  type Unsigned,
+} from '../../../core/ledger/index.ts'
+import { OfficeError, orFail } from '../error.ts'
+import type { Connection } from '../network.ts'
+import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
+import { type Desk, slowProgress } from '../prompter.ts'
+import { oneLine } from '../text.ts'
+import { DoubtfulRefusal, send } from '../transact.ts'
+import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
+import { listed, type PaperVoter, readPaperVoters } from './paper-voters.ts'
+import { readRegister } from './register.ts'
+import { waitForLists } from './strike-wait.ts'
+import { withoutUnusedRegisters } from './unused-registers.ts'
+import type { VoterOptions } from './voter-list.ts'
+
+export interface StrikeOptions extends OfficeOptions, VoterOptions {
+  readonly register?: readonly string[]
+  /** The path of the list of all voters, which shows people of one name who are in no register. */
+  readonly voters?: string
+  /** Uses a register that is not the one with which this registrar signed the roll. */
+  readonly despiteRegister?: boolean
+}
+
+/** The lists that had new voters, and the election after them. */
+interface Struck {
+  readonly lists: number
+  readonly record: ElectionRecord
+  /** The voters who are on no roll. They do not keep the others from being struck off. */
+  readonly leftOut: readonly LeftOut[]
+}
+
+interface LeftOut extends PaperVoter {
+  readonly code: 'unknown-credential' | 'unknown-ticket'
+}
+
+/** Lists that are sent before the next wait; they take some blocks. */
+const LISTS_AT_ONCE = 16
+
+/** How many voters were named. `struck` is undefined if the person did not agree. */
+interface Strike {
+  readonly voters: number
+  readonly struck?: Struck
+}
+
+/** Reads who voted on paper, asks, and strikes these voters off. */
+export async function strikeVoters(
+  uuid: string,
+  file: string,
+  given: StrikeOptions,
+  desk: Desk,
+): Promise<Strike> {
+  const options = {
+    ...given,
+    register: await withoutUnusedRegisters(uuid, given.register ?? [], given, desk),
+  }
+  const voters = await readPaperVoters(uuid, file, options.register, options, desk)
+  for (const { name, registered = name, lines } of voters)
+    if (lines !== undefined)
+      desk.warn(
+        `${file}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
+          'Find out whether more than one paper ballot was handed out for this voter.',
+      )
+  const strike = await strikePaperVoters(uuid, voters, file, options, desk)
+  requireAllStruck(strike.struck)
+  return strike
+}
+
+/** Fails with the names of the voters who were left out. */
+export function requireAllStruck(struck: Struck | undefined): void {
+  const [first] = struck?.leftOut ?? []
+  if (first === undefined) return
+  const faults = struck!.leftOut.map(({ name, credential, code }) =>
+    code === 'unknown-ticket'
+      ? `"${name}" is not on the roll of this election or of its exchanges; ` +
+        'is this the register of an exchange that was held?'
+      : `"${name}" is not on the roll of this election: the credential ${toHex(credential)} is not on the roll`,
+  )
+  throw new OfficeError(first.code, `${listed(faults)}. You have struck off all other voters of the list`)
+}
+
+/** Asks, and strikes these voters off. `source` says where their names are, for the question. */
+export function strikePaperVoters(
+  uuid: string,
+  voters: readonly PaperVoter[],
+  source: string,
+  options: StrikeOptions,
+  desk: Desk,
+): Promise<Strike> {
+  return withOffice('registrar', options, desk, async (connection, registrar) => {
+    const before = orFail(await connection.client.election(uuid))
+    requireOpen(before.record)
+    const doubts = await checkRegisters(connection, before, registrar, options)
+    const named = await bothKinds(connection, before, voters, desk)
+    const what = [
+      `${voters.length} voters in ${source} will be struck off the election ` +
+        `"${oneLine(before.record.draft.name)}".`,
+      ...namesText(voters),
+      ...(await weightsText(connection, before.record, voters)),
+      ...doubts,
+      ...ticketsText(named.tickets.length),
+      ...(before.record.draft.questions.some(isNumbers) ? [RANKINGS] : []),
+      'After that, no electronic ballot from them counts. This cannot be undone.',
+    ]
+    if (!(await desk.agrees(what.join('\n')))) return { voters: voters.length }
+    const struck = await strikeOff(connection, before.record, named, registrar, options.timeout, desk)
+    return { voters: voters.length, struck }
+  })
+}
+
+const RANKINGS =
+  'Rankings and grades on paper are not counted in: the result has only the electronic ones. ' +
+  'No command counts both together. ' +
+  'After the election, print the electronic ones (psephos print), and count them by hand with those on paper.'
+
+const STRIKE_ADVICE =
+  'so no voter was struck off. Give that register. If you know why this one differs, add --despite-register'
+
+/** Fails if a register is not the one with which this registrar signed the roll. Returns what could not be checked. */
+export async function checkRegisters(
+  { client }: Pick<Connection, 'client'>,
+  election: CertifiedElection,
+  registrar: Pen,
+  {
+    key,
+    register: files = [],
+    despiteRegister = false,
+  }: Pick<StrikeOptions, 'key' | 'register' | 'despiteRegister'>,
+  advice: string = STRIKE_ADVICE,
+): Promise<readonly string[]> {
+  if (files.length === 0) return []
+  const { record } = election
+  const exchanges = heldExchanges(orFail(await client.exchanges(election)))
+  // A register of a roll that comes from exchanges is invented, even if it was noted.
+  const isExchanged = canBeExchanged(exchanges, record.roll?.voters ?? 0)
+  const fixed = await fixedRegisters(key, isExchanged ? exchanges : [record])
+  if (fixed.size === 0 || despiteRegister)
+    return [
+      'NOT CHECKED: whether this is the register from the time when the roll was signed. ' +
+        'Use only a register that you made, or have kept since then. ' +
+        'With a newer one, its maker chooses whose ballots are taken out.',
+    ]
+  for (const file of files)
+    if (!fixed.has(fingerprintOf(await readRegister(record.draft.uuid, file), registrar)))
+      throw new OfficeError(
+        'register-differs',
+        `${file} is not the register that you compared when you signed the roll, ${advice}`,
+      )
+  return []
+}
+
+const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'
+
+/** Names every voter, because another registrar's workbook can show other cells than it has. */
+function namesText(voters: readonly PaperVoter[]): readonly string[] {
+  const nameless = voters.filter(({ isNameless }) => isNameless).length
+  return [
+    ...voters.map(({ name, label = name, registered, isUnconfirmed }) =>
+      registered ? `  "${name}" is ${registered}${isUnconfirmed ? UNCONFIRMED : ''}` : `  ${label}`,
+    ),
+    ...(nameless === 0
+      ? []
+      : [
+          `NOT CHECKED: whose ballots ${nameless} of them are. ` +
+            'The file has only their credentials or telephone codes, and no register names them.',
+        ]),
+  ]
+}
+
+/** Gives the weight of each telephone code, because a voter can show the code of a voter with fewer votes. */
+async function weightsText(
+  { client }: Pick<Connection, 'client'>,
+  { draft, roll }: ElectionRecord,
+  voters: readonly PaperVoter[],
+): Promise<readonly string[]> {
+  const lines: string[] = []
+  for (const { name, credential } of roll?.isWeighted ? voters.filter(({ isCode }) => isCode) : []) {
+    const standing = orFail(await client.voter(draft.uuid, credential))
+    if (standing.isOnRoll) lines.push(`  "${name}" has weight ${standing.weight}`)
+  }
+  return lines.length === 0 ? [] : ['For each code, hand out a paper ballot of its weight only:', ...lines]
+}
+
+/** The voters whose credentials are known, and those of whom the registrars only know the tickets. */
+interface Named {
+  readonly credentials: readonly PaperVoter[]
+  readonly tickets: readonly PaperVoter[]
+  /** The exchanges that were held. */
+  readonly held: readonly ElectionRecord[]
+}
+
+/** Looks up which voters are on the roll itself. Only a roll from an exchange leaves others. Of several tickets of a voter, the one of an exchange that was held counts. */
+async function bothKinds(
+  { client }: Pick<Connection, 'client'>,
+  election: CertifiedElection,
+  voters: readonly PaperVoter[],
+  desk: Desk,
+): Promise<Named> {
+  const exchanges = orFail(await client.exchanges(election))
+  if (exchanges.length === 0 && voters.every(({ others }) => others === undefined))
+    return { credentials: voters, tickets: [], held: [] }
+  const { uuid } = election.record.draft
+  const held = heldExchanges(exchanges).filter(({ phase }) => phase === 'tallied')
+  const isExchanged = canBeExchanged(heldExchanges(exchanges), election.record.roll?.voters ?? 0)
+  const tell = slowProgress(desk)
+  const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]
+  for (const [i, voter] of voters.entries()) {
+    const { name, credential: first, others = [], isCode } = voter
+    // A code gives up a credential. A ticket with the same key can stand for another one.
+    if (isCode) {
+      credentials.push({ name, credential: first })
+      continue
+    }
+    const onRollOf = async (where: string): Promise<Uint8Array | undefined> => {
+      for (const credential of [first, ...others])
+        if (orFail(await client.voter(where, credential)).isOnRoll) return credential
+      return undefined
+    }
+    // After an exchange, a name can only stand for a ticket.
+    const credential = isExchanged && name !== toHex(first) ? undefined : await onRollOf(uuid)
+    // Another voter can hand in this voter's ticket as a credential. Such a bare key is struck off as both.
+    let ticket: Uint8Array | undefined
+    if (credential !== undefined || others.length > 0)
+      for (const { draft } of held) ticket ??= await onRollOf(draft.uuid)
+    if (credential !== undefined || exchanges.length === 0)
+      credentials.push({ name, credential: credential ?? first })
+    if (ticket !== undefined || (credential === undefined && exchanges.length > 0))
+      tickets.push({ name, credential: ticket ?? first })
+    tell(() => `${i + 1} of ${voters.length} voters looked up`)
+  }
+  return { credentials, tickets, held }
+}
+
+function ticketsText(tickets: number): readonly string[] {
+  return tickets === 0
+    ? []
+    : [
+        `Nobody knows the credentials of ${tickets} of them. So the trustees open their tickets ` +
+          `in batches of at least ${MIN_BATCH_TICKETS} of the same exchange, and the rest after the closing.`,
+        "A ticket that is opened alone shows its voter's credential, and whether a ballot was cast with it.",
+      ]
+}
+
+function requireOpen({ phase, draft }: ElectionRecord): void {
+  if (phase === 'frozen' || phase === 'open') return
+  throw new OfficeError(
+    'wrong-phase',
+    phase === 'draft'
+      ? `election ${draft.uuid} is not ready; strike off voters once it has its key and its roll`
+      : `election ${draft.uuid} is in phase ${phase}; voters can only be struck off before it closes`,
+  )
+}
+
+/** Sends all lists in batches. */
+async function strikeOff(
+  connection: Pick<Connection, 'client' | 'trust'>,
+  before: ElectionRecord,
+  { credentials, tickets, held }: Named,
+  { publicKey, privateKey }: Pen,
+  timeoutS: number,
+  desk: Desk,
+): Promise<Struck> {
+  const { draft } = before
+  const number = draft.registrars.findIndex((key) => equalBytes(key, publicKey))
+  const listsIn = ({ paper, tickets }: ElectionRecord): number =>
+    (paper?.lists[number] ?? 0) + (tickets?.lists[number] ?? 0)
+  const keysOf = (voters: readonly PaperVoter[]): readonly Uint8Array[] => [
+    ...new Map(voters.map(({ credential }) => [toHex(credential), credential])).values(),
+  ]
+  const lists = [
+    ...splitStrikes(draft.uuid, publicKey, keysOf(credentials)),
+    ...splitTicketStrikes(draft.uuid, publicKey, keysOf(tickets)),
+  ]
+  const names = new Map([...credentials, ...tickets].map(({ name, credential }) => [toHex(credential), name]))
+  const leftOut: LeftOut[] = []
+  let sent = 0
+  let pending: List[] = []
+  let record = before
+  let doubt: DoubtfulRefusal | undefined
+  // No proof shows which voters one registrar has named. After a doubtful answer, the other lists are still sent.
+  const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnown>> => {
+    if (!(error instanceof DoubtfulRefusal && error.code === 'already-struck')) throw error
+    doubt = error
+    return { taken: [], unknown: [] }
+  }
+  for (const [i, list] of lists.entries()) {
+    const { taken, unknown } = await sendKnown(connection, list, held, privateKey).catch(noteDoubt)
+    sent += taken.length
+    pending.push(...taken)
+    const code = list.kind === 'rollStrike' ? 'unknown-credential' : 'unknown-ticket'
+    for (const credential of unknown) leftOut.push({ name: names.get(toHex(credential))!, credential, code })
+    if ((i + 1) % LISTS_AT_ONCE !== 0 && i + 1 < lists.length) continue
+    const isDone = (now: ElectionRecord): boolean => listsIn(now) >= listsIn(before) + sent
+    const signed = pending.map((one) => signTransaction(connection.trust.networkId, one, privateKey))
+    record = await waitForLists(connection, draft.uuid, signed, isDone, timeoutS)
+    pending = []
+    desk.progress(`list ${i + 1} of ${lists.length} is final`)
+  }
+  if (doubt !== undefined) throw doubt
+  return { record, lists: sent, leftOut }
+}
+
+type List = Unsigned<TransactionOf<'rollStrike'>> | Unsigned<TransactionOf<'ticketStrike'>>
+
+/** Sends a list. If the network refuses it for a voter on no roll, looks up all its voters and sends the known ones. */
+async function sendKnown(
+  connection: Pick<Connection, 'client' | 'trust'>,
+  list: List,
+  held: readonly ElectionRecord[],
+  privateKey: Pen['privateKey'],
+): Promise<{ readonly taken: readonly List[]; readonly unknown: readonly Uint8Array[] }> {
+  try {
+    return { taken: (await sendList(connection, list, privateKey)) ? [list] : [], unknown: [] }
+  } catch (error) {
+    if (!(error instanceof OfficeError && ['unknown-credential', 'unknown-ticket'].includes(error.code)))
+      throw error
+  }
+  const keys = list.kind === 'rollStrike' ? list.credentials : list.tickets
+  const [known, unknown]: [Uint8Array[], Uint8Array[]] = [[], []]
+  for (const key of keys) {
+    const places = list.kind === 'rollStrike' ? [list.uuid] : exchangesFor(key, held)
+    let isOnRoll = false
+    for (const place of places) isOnRoll ||= orFail(await connection.client.voter(place, key)).isOnRoll
+    const kind = isOnRoll ? known : unknown
+    kind.push(key)
+  }
+  const rest = list.kind === 'rollStrike' ? { ...list, credentials: known } : { ...list, tickets: known }
+  return { taken: known.length > 0 && (await sendList(connection, rest, privateKey)) ? [rest] : [], unknown }
+}
+
+/** Returns the exchanges of a ticket's own group. The ledger looks for the ticket only there. */
+function exchangesFor(ticket: Uint8Array, held: readonly ElectionRecord[]): readonly string[] {
+  return held.flatMap(({ draft }) => {
+    const stated = exchangeIn(draft.questions)
+    return stated !== undefined && groupOf(ticket, stated.groups) === stated.group ? [draft.uuid] : []
+  })
+}
+
+/** Signs and sends a list. Returns false if it has no new voter. */
+async function sendList(
+  connection: Pick<Connection, 'client' | 'trust'>,
+  list: List,
+  privateKey: Pen['privateKey'],
+): Promise<boolean> {
+  try {
+    await send(connection, [signTransaction(connection.trust.networkId, list, privateKey)])
+    return true
+  } catch (error) {
+    if (!(error instanceof OfficeError)) throw error
+    if (error.code === 'already-struck' && !(error instanceof DoubtfulRefusal)) return false
+    if (error.code !== 'wrong-version') throw error
+    throw new OfficeError(
+      error.code,
+      'the network does not know tickets yet: its validators must decide on protocol version 3 (psephos governance propose upgrade). Until then, only voters who bring their credential can vote on paper',
+      error,
+    )
+  }
+}

@@ -1,0 +1,183 @@
+/**
+ * Letters for an election with exchanges. A letter has a ticket for one exchange: that for the voter's number of votes. If there are several, chance decides on one of
+ * them, and the ticket must belong to it by its hash (`groupOf`), as those of voters who log in. The same letter is valid for the exchange in reserve.
+ *
+ * Each exchange gets a directory with its id, which has the same files as one of `generateCredentials`, and `exchange.json`, from which letters are printed. The
+ * directory of an exchange in reserve has only the roll; its register is `reserve-register.csv` in that of the first one.
+ */
+import { join } from 'node:path'
+import * as z from 'zod'
+import { bigEndian, fromJson, listText, utf8 } from '../../../core/base/index.ts'
+import { exchangeQuestion, isReserveOf } from '../../../core/election/any/index.ts'
+import { isUuid, type RollEntry } from '../../../core/election/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { interrupted, OfficeError, usageError } from '../error.ts'
+import { weightsWithoutExchange } from '../exchange/weights.ts'
+import { readText, writeNewFile } from '../files.ts'
+import { DRAFT_BYTES_MAX } from '../limits.ts'
+import { type Desk, slowProgress } from '../prompter.ts'
+import {
+  type CredentialsOptions,
+  entriesOf,
+  type IssuedFiles,
+  linksFor,
+  tableOf,
+  writeIssued,
+  writeRoll,
+} from './credentials.ts'
+import { issueOnThreads, type NewCredentials, pointsFor } from './issue.ts'
+import { votersIn } from './voters-in.ts'
+
+export type TicketsOptions = Omit<CredentialsOptions, 'election' | 'reserve' | 'listOnly'> & {
+  /** The ids (UUID) of full exchanges. Their groups get no letters. */
+  readonly skip?: readonly string[]
+}
+
+const LISTED = z.object({
+  uuid: z.string().refine(isUuid),
+  weight: z.int().min(1).transform(BigInt),
+  ...{ group: z.int(), groups: z.int().min(1), isReserve: z.boolean() },
+  ...{ opensAt: z.string(), closesAt: z.string() },
+})
+const FILE = z.object({
+  election: z.string().refine(isUuid),
+  name: z.string(),
+  exchanges: z.array(LISTED).min(1),
+})
+
+type Listed = z.infer<typeof LISTED>
+
+/** The letters for an exchange. */
+export interface ExchangeLetters extends IssuedFiles {
+  /** The id (UUID) of the exchange. */
+  readonly election: string
+  readonly voters: number
+  readonly roll: string
+  /** What `psephos credentials letters` needs to know of the exchange. */
+  readonly draft: string
+  readonly reserve?: { readonly election: string; readonly roll: string }
+}
+
+/** Makes a ticket for each voter, and the rolls of all exchanges that have voters. The file is the output of `election show --json`. */
+export async function generateTickets(
+  file: string,
+  options: TicketsOptions,
+  desk: Desk,
+): Promise<{ readonly election: string; readonly exchanges: readonly ExchangeLetters[] }> {
+  const { out } = options
+  const { election, name, exchanges } = await readElection(file)
+  const table = tableOf(await votersIn(options.voters, options, desk))
+  const left = weightsWithoutExchange(exchanges, table.voters)
+  if (left.length > 0)
+    throw new OfficeError(
+      'voters-invalid',
+      `${options.voters}: the election has no exchange for voters with ${listText(left.map((weight) => `weight ${weight}`))}, so they could not vote; correct the list, or draft the election again with --voters`,
+    )
+  requireAllGroups(exchanges.filter(({ isReserve }) => !isReserve))
+  const made: ExchangeLetters[] = []
+  const open = withRoom(exchanges, options.skip ?? [])
+  const dealt = table.voters.map(({ weight }) => dealtTo(open, weight))
+  for (const exchange of open) {
+    const voters = table.voters.filter((_, i) => dealt[i] === exchange)
+    if (voters.length === 0) continue
+    const reserve = exchanges.find((one) => isReserveOf({ ...one, election }, exchange))
+    const issued = await issueTickets(exchange, reserve?.uuid, voters.length, desk)
+    const directory = join(out, exchange.uuid)
+    const linkOf = linksFor({ ...options, election: exchange.uuid })
+    const inReserve = reserve && pointsFor(reserve.uuid, issued.credentials)
+    const files = await writeIssued(directory, { ...table, voters }, issued, {
+      ...options,
+      election: exchange.uuid,
+      reserve: reserve?.uuid,
+      linkOf,
+      inReserve,
+    })
+    const rollOf = (uuid: string, tickets: NewCredentials): Promise<string> =>
+      writeRoll(join(out, uuid), ticketsOf(tickets), false)
+    const draft = join(directory, 'exchange.json')
+    await writeNewFile(draft, draftText(name, election, exchange), 0o644)
+    made.push({
+      ...{
+        election: exchange.uuid,
+        voters: voters.length,
+        ...files,
+        draft,
+        roll: await rollOf(exchange.uuid, pointsFor(exchange.uuid, issued.credentials)),
+      },
+      ...(reserve && { reserve: { election: reserve.uuid, roll: await rollOf(reserve.uuid, inReserve!) } }),
+    })
+  }
+  return { election, exchanges: made }
+}
+
+/** Returns the first exchanges of the groups that `skip` does not name, by that exchange or by its reserve. */
+function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readonly Listed[] {
+  const full = skip.map((uuid) => {
+    const exchange = exchanges.find((one) => one.uuid === uuid)
+    if (exchange === undefined) throw usageError(`--skip ${uuid}: the election has no such exchange`)
+    return exchange
+  })
+  return exchanges.filter(
+    ({ isReserve, weight, group }) =>
+      !isReserve && !full.some((one) => one.weight === weight && one.group === group),
+  )
+}
+
+/** Chooses one of the exchanges of a weight at random. */
+function dealtTo(exchanges: readonly Listed[], weight: bigint): Listed {
+  const own = exchanges.filter((one) => one.weight === weight)
+  if (own.length === 0) throw usageError(`no exchange is left for voters with weight ${weight}`)
+  return own[Number(bigEndian(systemRandom(8)) % BigInt(own.length))]!
+}
+
+/** Describes an exchange under the name of its election, which voters know. */
+function draftText(name: string, election: string, exchange: Listed): string {
+  const { uuid, opensAt, closesAt } = exchange
+  const questions = [exchangeQuestion({ ...exchange, election })]
+  return `${JSON.stringify({ uuid, name, questions, opensAt, closesAt }, undefined, 2)}\n`
+}
+
+async function readElection(path: string): Promise<z.infer<typeof FILE>> {
+  const read = FILE.safeParse(fromJson(utf8(await readText(path, DRAFT_BYTES_MAX))))
+  if (read.success) return read.data
+  throw new OfficeError(
+    'election-invalid',
+    `${path} names no exchanges; use what "psephos election show UUID --json" prints of an election with exchanges`,
+  )
+}
+
+/** Makes credentials whose tickets belong to the group of an exchange, and of its reserve. */
+function issueTickets(
+  { uuid, group, groups }: Listed,
+  reserve: string | undefined,
+  count: number,
+  desk: Desk,
+): Promise<NewCredentials> {
+  const tell = slowProgress(desk)
+  const among = { group, groups, ...(reserve !== undefined && { reserve }) }
+  return issueOnThreads(
+    { uuid, count, ...(groups > 1 && { among }) },
+    (done) => tell(() => `tickets: ${done} of ${count}`),
+    desk.signal(),
+  ).catch(interrupted)
+}
+
+/** All voters of an exchange have the same weight, which their credentials get later. */
+function ticketsOf(tickets: NewCredentials): readonly RollEntry[] {
+  const voters = tickets.credentials.map(() => ({ name: '', weight: 1n }))
+  return entriesOf(voters, tickets)
+}
+
+/** Voters are dealt to all groups of their weight, so those of a group without an exchange would get no letter. */
+function requireAllGroups(exchanges: readonly Listed[]): void {
+  for (const { weight, groups } of exchanges) {
+    const own = exchanges.filter((one) => one.weight === weight && one.groups === groups)
+    const held = new Set(own.map(({ group }) => group)).size
+    if (held < groups)
+      throw new OfficeError(
+        'voters-invalid',
+        `the election has exchanges for only ${held} of the ${groups} groups of weight ${weight}, ` +
+          'so some voters would get no letter; ask the administrator to draft the election again',
+      )
+  }
+}

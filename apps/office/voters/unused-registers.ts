@@ -1,0 +1,37 @@
+/** Finds the registers of exchanges that were not held, such as an unused reserve. */
+import { equalBytes } from '../../../core/base/index.ts'
+import { orFail } from '../error.ts'
+import { hashesOf, rollOfRegister } from '../exchange/groups.ts'
+import { type NetworkOptions, withNetwork } from '../network.ts'
+import type { Desk } from '../prompter.ts'
+import { heldExchanges } from './fixed-registers.ts'
+import { readRegister } from './register.ts'
+
+/** Returns the files without such registers, and warns of each. A single file is always kept. */
+export async function withoutUnusedRegisters(
+  uuid: string,
+  files: readonly string[],
+  options: NetworkOptions,
+  desk: Desk,
+): Promise<readonly string[]> {
+  if (files.length < 2) return files
+  return withNetwork(options, desk, async ({ client }) => {
+    const exchanges = orFail(await client.exchanges(orFail(await client.election(uuid))))
+    const held = heldExchanges(exchanges)
+    const unused = exchanges.flatMap(({ read: { record } }) =>
+      held.includes(record) ? [] : hashesOf(record),
+    )
+    if (held.length === 0 || unused.length === 0) return files
+    const kept: string[] = []
+    for (const file of files) {
+      const { entries, hash } = rollOfRegister(await readRegister(uuid, file))
+      let isUsed = !unused.some((one) => equalBytes(one, hash))
+      // One registrar alone can publish the tickets of a held exchange in a reserve, too.
+      for (const { credential } of entries.slice(0, 1))
+        for (const { draft } of held) isUsed ||= orFail(await client.voter(draft.uuid, credential)).isOnRoll
+      if (isUsed) kept.push(file)
+      else desk.warn(`${file} is skipped, because it is the register of an exchange that was not held.`)
+    }
+    return kept
+  })
+}

@@ -1,0 +1,279 @@
+/**
+ * The list of voters, as registers, clubs and town halls have it. The reader keeps an account of what it understood, so that a person can check it before
+ * anything is made from the list.
+ */
+import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../core/ledger/index.ts'
+import { isHeading } from '../reading/headings.ts'
+import { type ListRefusal, type ReadOptions, readList } from '../reading/read.ts'
+import type { Row } from '../reading/table.ts'
+import { unclear } from '../reading/unclear.ts'
+import { type ColumnOptions, type Columns, type Layout, layoutOf } from './columns.ts'
+import { cleanName, faultOfName, nameKey } from './names.ts'
+import { isDated, isTitle, isTotal } from './notes.ts'
+import { readVotes, withoutExponent } from './votes.ts'
+
+export interface Voter {
+  readonly name: string
+  readonly weight: bigint
+  /** A number or other text that tells voters of one name apart. */
+  readonly id?: string
+  readonly email?: string
+  /** The cells of all other columns, in the order of {@link VoterList.otherColumns}. */
+  readonly others?: readonly string[]
+}
+
+export interface VoterOptions extends ReadOptions, ColumnOptions {
+  /** What to do with rows that a filter hides in the spreadsheet program. Without it they are an error. */
+  readonly hiddenRows?: 'keep' | 'skip'
+}
+
+/** A line that is no voter. */
+export interface LeftOut {
+  readonly line: number
+  readonly text: string
+}
+
+export interface VoterList {
+  readonly voters: readonly Voter[]
+  /** The line number of each voter, from 1. */
+  readonly lines: readonly number[]
+  /** Whether a column has the numbers of votes. */
+  readonly isWeighted: boolean
+  /** The headings of the columns that are neither name, votes, id nor e-mail address. */
+  readonly otherColumns: readonly string[]
+  readonly layout: Layout
+  /** The encoding of a text file that is not UTF-8. */
+  readonly encoding?: string
+  readonly leftOut: readonly LeftOut[]
+}
+
+/** What must be corrected in which lines, for pages in other languages than that of `detail`. */
+export interface LineFault {
+  readonly kind: 'name-missing' | 'votes-unclear' | 'cell-unclear' | 'twice'
+  readonly lines: readonly number[]
+  /** The voter, as the list has the name. */
+  readonly name: string
+}
+
+export type VoterRefusal = (Refusal<'voters-invalid'> & { readonly fault?: LineFault }) | ListRefusal
+
+/** Reads the voters of a file in any form that `readList` knows. An error names the line, and what to do. */
+export function readVoterList(
+  bytes: Uint8Array,
+  options: VoterOptions = {},
+): Result<VoterList, VoterRefusal> {
+  const list = readList(bytes, options)
+  if (!list.ok) return list
+  const layout = layoutOf(list.value, options)
+  if (!layout.ok) return layout
+  const { columns, heading } = layout.value
+  const leftOut: LeftOut[] = []
+  const rows = votersAmong(layout.value, options.hiddenRows, leftOut)
+  if (!rows.ok) return rows
+  const voters: Voter[] = []
+  for (const row of rows.value) {
+    const voter = voterOf(row, columns, heading !== undefined)
+    if (!voter.ok) {
+      const fault = { kind: voter.error.code, lines: [row.number], name: nameIn(row.cells, columns) }
+      return refuseLines(fault, `line ${row.number}: ${voter.error.detail}`)
+    }
+    voters.push(voter.value)
+  }
+  const lines = rows.value.map(({ number }) => number)
+  const fault = faultOfAll(voters)
+  if (fault !== undefined) return refuse('voters-invalid', fault)
+  const double = twice(voters, lines, columns)
+  if (double !== undefined) return double
+  return ok({
+    voters,
+    lines,
+    isWeighted: columns.weight !== undefined,
+    otherColumns: [...columns.others.keys()],
+    layout: { ...layout.value, ...(heading && { heading }) },
+    ...(list.value.encoding !== undefined && { encoding: list.value.encoding }),
+    leftOut,
+  })
+}
+
+function refuseLines(fault: LineFault, detail: string): { readonly ok: false; readonly error: VoterRefusal } {
+  return { ok: false, error: { code: 'voters-invalid', detail, fault } }
+}
+
+/** Leaves out the title above the heading, repeated headings, sums and footers. */
+function votersAmong(
+  { sheet, heading, columns }: Layout,
+  hiddenRows: 'keep' | 'skip' | undefined,
+  leftOut: LeftOut[],
+): Result<readonly Row[], Refusal<'voters-invalid'>> {
+  const hidden = sheet.rows.filter(({ isHidden }) => isHidden)
+  if (hidden.length > 0 && hiddenRows === undefined)
+    return unclear(
+      'voters-invalid',
+      'hiddenRows',
+      `${hidden.length} rows are hidden, perhaps by a filter (the first is row ${hidden[0]!.number}); show or delete them, or add --hidden-rows keep or skip`,
+    )
+  const rows = hiddenRows === 'skip' ? sheet.rows.filter(({ isHidden }) => !isHidden) : sheet.rows
+  const top = heading === undefined ? -1 : rows.indexOf(heading)
+  const words = heading?.cells.join('\n')
+  const isVoter = (row: Row, i: number): boolean => {
+    const isNote = i <= top || row.cells.join('\n') === words || isSum(row, columns) || isFooter(row, i)
+    if (isNote && i !== top)
+      leftOut.push({ line: row.number, text: row.cells.filter((cell) => cell !== '').join(' ') })
+    return !isNote
+  }
+  // Titles and footers stand alone in their row, at the ends of the list.
+  const isFooter = (row: Row, i: number): boolean =>
+    i >= rows.length - FOOTER_ROWS_MAX &&
+    row.cells.filter((cell) => cell !== '').length === 1 &&
+    isWide &&
+    isDated(labelOf(row))
+  const isWide =
+    heading !== undefined &&
+    [columns.weight, columns.id, columns.email].some((column) => column !== undefined)
+  const voters = rows.filter(isVoter)
+  const doubt = doubtOf(rows, top, columns)
+  if (doubt !== undefined) return refuse('voters-invalid', doubt)
+  if (voters.length === 0) return refuse('voters-invalid', 'there is no voter in it')
+  const [first, second] = voters
+  const dated = voters.filter((row) => isDated(labelOf(row)))
+  const odd =
+    heading === undefined && isTitle(labelOf(first!)) && !(second && isTitle(labelOf(second)))
+      ? first
+      : dated.length === 1 && !isWide
+        ? dated[0]
+        : undefined
+  if (odd === undefined || (odd !== first && voters.indexOf(odd) < voters.length - FOOTER_ROWS_MAX))
+    return ok(voters)
+  return refuse(
+    'voters-invalid',
+    `line ${odd.number}: "${labelOf(odd)}" looks like a ${odd === first ? 'title' : 'footer'}, not like a voter; delete the line, or write the heading "name" above the voters and only names below it`,
+  )
+}
+
+function isSum(row: Row, columns: Columns): boolean {
+  return isTotal(nameIn(row.cells, columns) || labelOf(row)) && !row.cells.some((cell) => cell.includes('@'))
+}
+
+/** Names a voter above the heading, because a voter's name can look like one. `top` is its index, or -1. */
+function doubtOf(rows: readonly Row[], top: number, { email }: Columns): string | undefined {
+  const titles = rows.slice(0, Math.max(top, 0))
+  // A title can have one address, such as that of the office.
+  const addressed = titles.filter(
+    ({ cells }) => email !== undefined && /^\S[^\s@]*@\S+$/.test(cells[email] ?? ''),
+  )
+  const isNarrow = ({ cells }: Row): boolean => cells.length === 1
+  const below = rows.slice(top + 1)
+  const isOneColumn = 2 * below.filter(isNarrow).length >= below.length
+  const isListOfNames = titles.length > 1 && isHeading(titles[0]!.cells) && isOneColumn
+  const above = isListOfNames && !isNarrow(rows[top]!) ? titles[1] : addressed[1] && addressed[0]
+  if (above === undefined) return undefined
+  return (
+    `line ${above.number}: "${labelOf(above)}" can be a voter, but line ${rows[top]!.number} looks like ` +
+    'the heading; delete the line that is no voter, or move the heading to the first line'
+  )
+}
+
+/** The first text of a row. */
+function labelOf({ cells }: Row): string {
+  return cells.find((cell) => cell !== '') ?? ''
+}
+
+/** Rows at the end that can be a footer. */
+const FOOTER_ROWS_MAX = 3
+
+/** Joins the halves of a name: the family name comes first in Chinese, Japanese and Korean. */
+export function nameIn(cells: readonly string[], { name }: Columns): string {
+  const parts = name.map((i) => cells[i] ?? '')
+  return cleanName(
+    (/[\p{Script=Han}\p{Script=Hangul}\p{Script=Hiragana}\p{Script=Katakana}]/u.test(parts[0] ?? '')
+      ? parts.reverse()
+      : parts
+    ).join(' '),
+  )
+}
+
+function voterOf(
+  { cells }: Row,
+  columns: Columns,
+  hasHeading: boolean,
+): Result<Voter, Refusal<LineFault['kind']>> {
+  const { weight, id, email, others } = columns
+  const name = nameIn(cells, columns)
+  const last = Math.max(...columns.name, weight ?? 0, id ?? 0, email ?? 0, ...others.values())
+  if (name === '') return refuse('name-missing', 'the name is missing')
+  const fault = faultOfName(name) ?? faultOfCell(name)
+  if (fault !== undefined) return refuse('cell-unclear', fault)
+  const unnamed = cells.slice(last + 1).findIndex((cell) => readVotes(cell).ok)
+  if (hasHeading && unnamed !== -1)
+    return refuse(
+      'cell-unclear',
+      `nothing says what the number "${cells[last + 1 + unnamed]}" in column ${last + 2 + unnamed} is; write a heading above it, such as "weight" for the number of votes`,
+    )
+  const votes = weight === undefined ? ok(1n) : readVotes(cells[weight] ?? '')
+  if (!votes.ok) return refuse('votes-unclear', `"${name}": ${votes.error.detail}`)
+  const written = id === undefined ? '' : cleanName(cells[id] ?? '')
+  const number = withoutExponent(written) ?? written
+  const wrongNumber = faultOfCell(written)
+  if (wrongNumber !== undefined) return refuse('cell-unclear', wrongNumber)
+  const address = email === undefined ? '' : cleanName(cells[email] ?? '')
+  return ok({
+    name,
+    weight: votes.value,
+    ...(number !== '' && { id: number }),
+    ...(address !== '' && { email: address }),
+    ...(others.size > 0 && { others: [...others.values()].map((i) => cells[i] ?? '') }),
+  })
+}
+
+/** Names what spreadsheet programs and wrong encodings leave in the place of a text. */
+function faultOfCell(text: string): string | undefined {
+  if (/^#(?:NAME\?|REF!|N\/A|VALUE!|DIV\/0!|NUM!|NULL!|#+)/.test(text))
+    return `the cell has the error ${text}; repair its formula`
+  if (withoutExponent(text) === undefined)
+    return `the spreadsheet program has shortened a long number to ${text}; format its column as text, and enter the number again`
+  return /\p{L}\?+\p{L}|^\?[?\s]+$|\?{2}/u.test(text)
+    ? `letters of "${text}" were lost when the file was saved; save it again from its source as "CSV UTF-8" or .xlsx`
+    : undefined
+}
+
+/** Checks the limits of the ledger, before letters are made from the list. */
+function faultOfAll(voters: readonly Voter[]): string | undefined {
+  const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
+  if (voters.length > MAX_VOTERS)
+    return `there are ${voters.length} voters; an election has at most ${MAX_VOTERS}`
+  if (total <= MAX_TOTAL_WEIGHT) return undefined
+  return `the voters have ${total} votes altogether; an election counts at most ${MAX_TOTAL_WEIGHT}. Divide all of them by the same number`
+}
+
+/** Finds a person who is on the list twice, perhaps in two spellings. Numbers and e-mail addresses tell people of one name apart. */
+function twice(
+  voters: readonly Voter[],
+  lines: readonly number[],
+  { id, email }: Columns,
+): ReturnType<typeof refuseLines> | undefined {
+  const seen = new Map<string, number>()
+  for (const [i, voter] of voters.entries()) {
+    const key = nameKey(voter.name)
+    const detail = voter.id ?? voter.email
+    const full = detail === undefined ? key : `${key}\n${nameKey(detail)}`
+    const earlier = seen.get(full)
+    if (earlier !== undefined) {
+      const other = voters[earlier]!.name
+      const spelling =
+        other === voter.name ? `"${other}" is` : `"${other}" and "${voter.name}" are the same name`
+      const advice =
+        id === undefined && email === undefined
+          ? 'delete one line, or add a column such as "number" or "email" that tells two people apart'
+          : 'delete one line, or give both lines different numbers or e-mail addresses'
+      return refuseLines(
+        { kind: 'twice', lines: [lines[earlier]!, lines[i]!], name: voter.name },
+        `${spelling} on lines ${lines[earlier]} and ${lines[i]}; ${advice}`,
+      )
+    }
+    seen.set(full, i)
+    // A later line without a number could be any voter of this name.
+    if (!seen.has(key)) seen.set(key, i)
+  }
+  return undefined
+}

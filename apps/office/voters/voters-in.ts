@@ -1,0 +1,22 @@
+/** Reads a list of voters, and lets the person at the desk compare what was understood with the list. */
+
+import { OfficeError } from '../error.ts'
+import { readBytesAs } from '../files.ts'
+import { VOTERS_BYTES_MAX } from '../limits.ts'
+import type { Desk } from '../prompter.ts'
+import { accountOf } from './account.ts'
+import { readVoterList, type VoterList, type VoterOptions } from './voter-list.ts'
+
+/** Returns the voters in a file. Throws if it is not clear, or if the person says that it was misunderstood. */
+export async function votersIn(
+  path: string,
+  options: VoterOptions,
+  desk: Pick<Desk, 'confirms'>,
+): Promise<VoterList> {
+  const list = await readBytesAs(path, VOTERS_BYTES_MAX, (bytes) => readVoterList(bytes, options))
+  if (await desk.confirms([`${path}:`, ...accountOf(list).map((line) => `  ${line}`)])) return list
+  throw new OfficeError(
+    'not-confirmed',
+    `nothing was done. Name the columns in the first line of ${path}, or choose them with --name-column and --weight-column`,
+  )
+}

@@ -1,0 +1,48 @@
+/** Reads the number of votes of a voter as people and spreadsheets write it. */
+import { normalised, ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
+
+/**
+ * Writes a number such as 2E+00 or 1.001E+03 without an exponent, as spreadsheets do not always. Returns undefined if digits are missing, as in 1.2E+11, and other
+ * texts as they are.
+ */
+export function withoutExponent(text: string): string | undefined {
+  const [, whole, fraction = '', exponent] = /^(\d)(?:[.,](\d+))?E\+?(\d{1,2})$/i.exec(text) ?? []
+  if (whole === undefined) return text
+  return Number(exponent) <= fraction.length ? String(Number(text.replace(',', '.'))) : undefined
+}
+
+/** Returns the whole number, or says what is wrong with the text. */
+export function readVotes(text: string): Result<bigint, Refusal<'votes-unclear'>> {
+  const wrong = (detail: string): Result<never, Refusal<'votes-unclear'>> => refuse('votes-unclear', detail)
+  const plain = normalised(text, 'NFKC')
+    .replace(/\p{Nd}/gu, asciiDigit)
+    .replace(/[٬']/g, "'")
+    .replace(/٫/g, '.')
+    .trim()
+  if (plain === '') return wrong('the number of votes is missing')
+  // Blanks and apostrophes only separate thousands.
+  const exact = withoutExponent(plain)
+  if (exact === undefined) return wrong(`the spreadsheet program has shortened the number to ${text}`)
+  const joined = /^\d{1,3}(?:[\s'’]\d{3})+(?![\d])/u.test(exact) ? exact.replace(/[\s'’]/gu, '') : exact
+  if (/^[1-9]\d{0,2}[.,]\d{3}$/.test(joined)) {
+    const digits = joined.replace(/[.,]/, '')
+    return wrong(
+      `"${text}" can be ${digits}, or ${joined.replace(/[.,].*/, '')} and a fraction; write it as ${digits} if it is that`,
+    )
+  }
+  const whole = /^(\d+|\d{1,3}(?:,\d{3})+|\d{1,3}(?:\.\d{3})+)(?:[.,]0+)?$/
+    .exec(joined)?.[1]
+    ?.replace(/[.,]/g, '')
+  if (whole === undefined) return wrong(`"${text}" is not a whole number of votes`)
+  if (whole.length > 15) return wrong(`"${text}" is too large`)
+  const votes = BigInt(whole)
+  return votes === 0n ? wrong('0 votes: delete the line of a voter who has none') : ok(votes)
+}
+
+/** Digits of other scripts have their values in order, beginning with a multiple of 16 or 10 from their zero. */
+function asciiDigit(digit: string): string {
+  if (digit >= '0' && digit <= '9') return digit
+  let zero = digit.codePointAt(0)!
+  while (/^\p{Nd}$/u.test(String.fromCodePoint(zero - 1)) && digit.codePointAt(0)! - zero < 9) zero--
+  return String(digit.codePointAt(0)! - zero)
+}

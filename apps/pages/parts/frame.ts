@@ -1,0 +1,123 @@
+/**
+ * The frame of every page: the office's name, the choice of language, one screen at a time, and help in the same place on each. A new screen gets a new title
+ * and the focus on its heading. A screen is drawn by a function, so that a change of language draws it again and loses no choice.
+ */
+import type { Site } from '../../../client/site.ts'
+import { type Child, element, present } from './element.ts'
+import { LANGUAGES, type Language } from './languages.ts'
+import { commonTexts } from './translation.ts'
+
+/** What one screen shows. */
+export interface Screen {
+  /** The title of the document, and the heading unless the body has an `h1` of its own. */
+  readonly title: string
+  readonly body: readonly Child[]
+  /** The id of the element that gets the focus instead of the heading, such as a summary of errors. */
+  readonly focus?: string | undefined
+}
+
+/** Draws a screen in the current language. */
+export type Draw = () => Screen
+
+/** The frame of a page. */
+export interface Frame {
+  /** Shows a screen from its top, with the focus on its heading. */
+  show(draw: Draw): void
+  /** Draws the current screen again. The focus and the position stay where they are, if the focused element has an id. */
+  redraw(): void
+  /** Tells people who listen to the page what happens, without moving the focus. Others do not see this text, so the screen must show it, too. */
+  say(text: string): void
+}
+
+/** Puts the frame into the document. `onLanguage` loads the texts of another language before the screen is drawn again. */
+export function createFrame(
+  site: Pick<Site, 'office'>,
+  language: () => Language,
+  onLanguage: (language: Language) => Promise<void>,
+): Frame {
+  const header = element('header')
+  const main = element('main', { id: 'main' })
+  const status = element('p', { role: 'status', id: 'status', class: 'heard' })
+  const footer = element('footer')
+  let current: Draw = () => ({ title: '', body: [] })
+
+  const choose = async (event: Event): Promise<void> => {
+    const list = event.target as HTMLSelectElement
+    await onLanguage(list.value as Language).catch(() => undefined)
+    redraw()
+  }
+  let drawn: Language | undefined
+  const drawFrame = (): void => {
+    const tag = language()
+    if (tag === drawn) return
+    drawn = tag
+    document.documentElement.lang = tag
+    document.documentElement.dir = LANGUAGES[tag].direction
+    const texts = commonTexts(tag)
+    header.replaceChildren(
+      ...present([
+        element('p', { dir: 'auto', translate: 'no' }, site.office?.name),
+        Object.keys(LANGUAGES).length > 1 && languageList(texts.language, tag, (event) => void choose(event)),
+      ]),
+    )
+    footer.replaceChildren(...present([site.office && help(site.office, texts.help)]))
+  }
+  const draw = (): Screen => {
+    const screen = current()
+    drawFrame()
+    document.title = screen.title
+    main.replaceChildren(...present(screen.body))
+    if (main.querySelector('h1') === null) main.prepend(element('h1', {}, screen.title))
+    return screen
+  }
+  const redraw = (): void => {
+    const focused = document.activeElement?.id
+    draw()
+    if (focused) focusOn(document.getElementById(focused))
+  }
+  document.body.replaceChildren(header, main, status, footer)
+  return {
+    show: (next) => {
+      current = next
+      status.textContent = ''
+      const { focus } = draw()
+      scrollTo(0, 0)
+      focusOn((focus && document.getElementById(focus)) || main.querySelector('h1'))
+    },
+    redraw,
+    say: (text) => {
+      status.textContent = text
+    },
+  }
+}
+
+/** Puts the focus on an element, which may be a text. */
+function focusOn(target: HTMLElement | null): void {
+  if (target !== null && target.tabIndex < 0) target.setAttribute('tabindex', '-1')
+  target?.focus({ preventScroll: true })
+}
+
+function languageList(label: string, chosen: Language, onchange: (event: Event) => void): HTMLElement {
+  const options = Object.entries(LANGUAGES).map(([tag, { name }]) =>
+    element('option', { value: tag, lang: tag, selected: tag === chosen }, name),
+  )
+  return element(
+    'label',
+    {},
+    element('span', {}, label),
+    element('select', { id: 'language', onchange }, ...options),
+  )
+}
+
+function help({ name, telephone, email }: NonNullable<Site['office']>, heading: string): HTMLElement {
+  const link = (href: string, text: string): HTMLElement =>
+    element('p', {}, element('a', { href, dir: 'ltr' }, text))
+  return element(
+    'section',
+    { 'aria-labelledby': 'help' },
+    element('h2', { id: 'help' }, heading),
+    element('p', { dir: 'auto', translate: 'no' }, name),
+    telephone !== undefined && link(`tel:${telephone.replace(/[^+\d]/g, '')}`, telephone),
+    email !== undefined && link(`mailto:${email}`, email),
+  )
+}

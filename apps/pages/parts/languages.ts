@@ -1,0 +1,37 @@
+/**
+ * The languages of the pages. To add one, add a line here, and the texts as `texts/TAG.ts` in `apps/pages/parts/` and in the folder of each page. The compiler names what is
+ * missing.
+ */
+
+/** The languages by their tags (BCP 47), each with its own name for itself. */
+export const LANGUAGES = {
+  ar: { name: 'العربية', direction: 'rtl' },
+  de: { name: 'Deutsch', direction: 'ltr' },
+  en: { name: 'English', direction: 'ltr' },
+  es: { name: 'Español', direction: 'ltr' },
+  fr: { name: 'Français', direction: 'ltr' },
+  ja: { name: '日本語', direction: 'ltr' },
+  ru: { name: 'Русский', direction: 'ltr' },
+} as const
+
+/** The tag of a language that the pages have. */
+export type Language = keyof typeof LANGUAGES
+
+/** Loads texts in each language but English, which is part of the page. */
+export type Translations<T> = Readonly<Record<Exclude<Language, 'en'>, () => Promise<{ readonly TEXTS: T }>>>
+
+/** Returns the first of the wanted languages that the pages have, else English. */
+export function bestLanguage(wanted: readonly string[]): Language {
+  const found = wanted
+    .map((tag) => tag.toLowerCase().split('-')[0] ?? '')
+    .find((tag) => Object.hasOwn(LANGUAGES, tag))
+  return (found as Language | undefined) ?? 'en'
+}
+
+/** Returns the locale for dates and numbers: the reader's own country for the language, if the browser names one. */
+export function localeOf(language: Language, wanted: readonly string[] = navigator.languages): string {
+  return (
+    wanted.find((tag) => tag.toLowerCase().startsWith(`${language}-`)) ??
+    (language === 'en' ? 'en-GB' : language)
+  )
+}

@@ -1,0 +1,35 @@
+/** Texts that administrators wrote, such as questions: in the reader's language if the election has certified a translation, and always also in the original. */
+import type { Translations } from '../../../client/index.ts'
+
+let language = ''
+let known: Translations = {}
+
+/** Says in which language the page is now. */
+export function speak(next: string): void {
+  language = next
+}
+
+/** Takes the certified translations of the election that the page is about. */
+export function learn(translations: Translations): void {
+  known = translations
+}
+
+/** Returns all translations of the election; none if their file is missing. */
+export function learned(): Translations {
+  return known
+}
+
+/** Returns the translation of a text into the language of the page; undefined if there is none. */
+export function translationOf(
+  text: string,
+): { readonly language: string; readonly text: string } | undefined {
+  const texts = Object.hasOwn(known, language) ? known[language] : undefined
+  const found = texts !== undefined && Object.hasOwn(texts, text) ? texts[text] : undefined
+  const isShown = found !== undefined && found !== text && found.length <= maxLengthFor(text)
+  return isShown ? { language, text: found } : undefined
+}
+
+/** Maximum length of a translation. A longer one could push the original out of sight. */
+function maxLengthFor(original: string): number {
+  return 80 + 8 * original.replace(/[\s\p{C}\p{Default_Ignorable_Code_Point}\u2800]/gu, '').length
+}

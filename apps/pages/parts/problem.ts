@@ -1,0 +1,70 @@
+/** Shows errors: what happened and what to do, in the language of the page. The exact message is for the office that helps. */
+import type { PsephosErrorCode } from '../../../client/pages.ts'
+import { element } from './element.ts'
+import type { CommonTexts } from './texts/en.ts'
+
+/** An error of the page itself, with the code that says what to do. */
+export class PageError extends Error {
+  override readonly name = 'PageError'
+  readonly code: PsephosErrorCode
+
+  constructor(code: PsephosErrorCode, message: string, cause?: unknown) {
+    super(message, { cause })
+    this.code = code
+  }
+}
+
+/** Returns the code of an error of `psephos/client` or of the page; undefined for other errors. */
+export function codeOf(error: unknown): PsephosErrorCode | undefined {
+  // The class of the client's errors is in a part of the page that is loaded later.
+  const hasCode = error instanceof Error && /^(?:Psephos|Page)Error$/.test(error.name) && 'code' in error
+  return hasCode ? (error.code as PsephosErrorCode) : undefined
+}
+
+/** Returns the text for an error: what happened, then what to do. */
+export function errorText(error: unknown, texts: CommonTexts): string {
+  const code = codeOf(error)
+  return (code && texts.errors[code]) ?? texts.unknownError
+}
+
+/** A closed line with the exact message, which is in English and names servers and numbers. */
+export function errorDetails(error: unknown, texts: CommonTexts): HTMLElement {
+  const message = error instanceof Error ? error.message : String(error)
+  return element(
+    'details',
+    {},
+    element('summary', {}, texts.details),
+    element(
+      'p',
+      { lang: 'en', dir: 'ltr', translate: 'no', class: 'exact' },
+      `${codeOf(error) ?? 'page'}: ${message}`,
+    ),
+  )
+}
+
+/** A mistake in a form, and the id of the field that corrects it. */
+export interface Mistake {
+  readonly text: string
+  readonly field: string
+}
+
+/** The id of {@link mistakeSummary}: the focus of a screen with mistakes. */
+export const MISTAKES = 'mistakes'
+
+/** Lists the mistakes at the top of a screen. Each leads to its field. */
+export function mistakeSummary(heading: string, mistakes: readonly Mistake[]): HTMLElement {
+  const line = ({ text, field }: Mistake): HTMLElement => {
+    const onclick = (event: Event): void => {
+      // Following the link would change the address.
+      event.preventDefault()
+      document.getElementById(field)?.focus()
+    }
+    return element('li', {}, element('a', { href: `#${field}`, onclick }, text))
+  }
+  return element(
+    'section',
+    { id: MISTAKES, class: 'mistakes', 'aria-labelledby': 'mistakes-heading' },
+    element('h2', { id: 'mistakes-heading' }, heading),
+    element('ul', {}, ...mistakes.map(line)),
+  )
+}

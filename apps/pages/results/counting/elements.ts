@@ -1,0 +1,125 @@
+/** Counts rankings or grades, and shows the explanation: sentences, tables, and pictures of grades. */
+import {
+  type CountPart,
+  type CountTexts,
+  explainNumbers,
+  methodText,
+  type PicturePart,
+  type TablePart,
+  tieRules,
+} from '../../../../client/counting/index.ts'
+import { exchangeIn, type NumbersQuestion } from '../../../../core/election/any/index.ts'
+import { type Attributes, element, inOrder } from '../../parts/element.ts'
+import { localeOf } from '../../parts/languages.ts'
+import { translationOf } from '../../parts/original.ts'
+import type { Words } from '../words.ts'
+
+export interface Counting {
+  readonly words: Words
+  readonly texts: CountTexts
+  readonly question: NumbersQuestion
+  /** Undefined as long as there is no result: then only the method is shown. */
+  readonly ballots: readonly (readonly number[])[] | undefined
+  /** Undefined if only an archive is known, which does not say it. */
+  readonly hasPaper: boolean | undefined
+}
+
+export function countElements({
+  words,
+  texts,
+  question,
+  ballots,
+  hasPaper,
+}: Counting): readonly HTMLElement[] {
+  const locale = localeOf(words.language)
+  const number = (value: number, places = 0): string =>
+    new Intl.NumberFormat(locale, { minimumFractionDigits: places, maximumFractionDigits: places }).format(
+      value,
+    )
+  const names = new Intl.ListFormat(locale)
+  const all = (some: readonly string[]): string => names.format(some)
+  const counting = { texts, number, name: translated, all }
+  if (ballots === undefined) {
+    const lines = [methodText(question, counting) ?? texts.noMethod, ...tieRules(question, counting)]
+    return lines.map((line) => element('p', {}, line))
+  }
+  const parts = explainNumbers(question, ballots, counting, hasPaper)
+  return [
+    ...parts.flatMap((part) => partElements(part, texts)),
+    ...(hasPaper === undefined && exchangeIn([question]) === undefined
+      ? [element('p', {}, texts.paperUnknown)]
+      : []),
+  ]
+}
+
+/** A name as it was voted on, after its translation if there is one. Marks keep its direction of writing. */
+function translated(name: string): string {
+  const translation = translationOf(name)?.text
+  if (translation !== undefined) return `${isolated(translation)} (${isolated(name)})`
+  return /^\d+$/.test(name) ? name : isolated(name)
+}
+
+/** Drops a text's own marks of direction, with which it could change the order of the names after it. */
+function isolated(text: string): string {
+  return `\u2068${inOrder(text).replace(/[\n\x85\u2029]/g, ' ')}\u2069`
+}
+
+function partElements(part: CountPart, texts: CountTexts): readonly HTMLElement[] {
+  if (part.kind === 'table') return [tableElement(part, texts)]
+  if (part.kind === 'picture') return [pictureElement(part)]
+  return part.lines.map((line) =>
+    element('p', {}, part.isResult ? element('strong', { class: 'lead' }, line) : line),
+  )
+}
+
+/** A table that can be scrolled sideways, also with the keyboard, because it can have many columns. */
+function tableElement(
+  { caption, head, rows, texts: textColumns }: TablePart,
+  texts: CountTexts,
+): HTMLElement {
+  const kind = (i: number): Attributes => (i < textColumns ? {} : { class: 'number' })
+  const answers = head.indexOf(texts.answer)
+  const heads = head.map((name, i) => element('th', { scope: 'col', ...kind(i) }, name))
+  const body = rows.map((row) =>
+    element(
+      'tr',
+      {},
+      ...row.map((cell, i) =>
+        i === answers ? element('th', { scope: 'row' }, cell) : element('td', kind(i), cell),
+      ),
+    ),
+  )
+  const table = element(
+    'table',
+    {},
+    element('caption', {}, caption),
+    element('thead', {}, element('tr', {}, ...heads)),
+    element('tbody', {}, ...body),
+  )
+  return element('div', { class: 'scrolled', tabindex: '0', role: 'group', 'aria-label': caption }, table)
+}
+
+/** Percent of a bar that have room for the number of a grade. */
+const NUMBERED_MIN = 8
+
+/** A bar for each answer, strongest for the best grade, with a line in its middle. Decoration: the table above has the same figures. */
+function pictureElement({ caption, rows }: PicturePart): HTMLElement {
+  const bars = rows.flatMap(({ answer, counts }) => {
+    const all = counts.reduce((sum, count) => sum + count, 0)
+    const parts = counts.map((count, i) => {
+      const width = (100 * count) / all
+      const part = element('span', {}, width < NUMBERED_MIN ? '' : String(i + 1))
+      // The policy of the site forbids a style as an attribute, but not this.
+      part.style.inlineSize = `${width}%`
+      part.style.setProperty('--strength', `${Math.round((45 * (counts.length - i)) / counts.length)}%`)
+      return part
+    })
+    return [element('p', {}, answer), element('div', { class: 'grades' }, ...parts)]
+  })
+  return element(
+    'figure',
+    {},
+    element('figcaption', {}, caption),
+    element('div', { 'aria-hidden': 'true' }, ...bars),
+  )
+}

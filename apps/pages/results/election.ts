@@ -1,0 +1,222 @@
+/** How one election stands: its phase, what is awaited and from whom, turnout, questions, dates, and who holds which office. */
+
+import { custodyLines, holderText } from '../../../client/custody/index.ts'
+import {
+  type CertifiedElection,
+  type CertifiedGenesis,
+  custodyOf,
+  keyHolder,
+  lacksPaperVotes,
+  readDescription,
+  recordFigures,
+  ticketSteps,
+  trusteeViews,
+} from '../../../client/index.ts'
+import { equalBytes } from '../../../core/base/index.ts'
+import { exchangeIn } from '../../../core/election/any/index.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
+import {
+  agreedTotals,
+  allTrustees,
+  awaitedPlaces,
+  type ElectionRecord,
+  missingDecryptions,
+  placeOfOwner,
+} from '../../../core/ledger/index.ts'
+import { type Child, element, foreign } from '../parts/element.ts'
+import type { Screen } from '../parts/frame.ts'
+import { countOf } from './counting/place.ts'
+import { resultTables, shareNote, turnoutTable } from './result.ts'
+import { translationsSection } from './translations.ts'
+import { section, table, votingAddress, type Words, ways } from './words.ts'
+
+/** An election as it was certified, and the names of the offices' holders. */
+export interface ElectionView {
+  readonly read: CertifiedElection
+  readonly genesis: CertifiedGenesis
+}
+
+/** Draws the page of an election. */
+export function electionScreen(words: Words, view: ElectionView): Screen {
+  const { texts, format } = words
+  const { read, genesis } = view
+  const { draft, phase, reason } = read.record
+  const isMixing = phase === 'decrypting' && read.record.mixing !== undefined
+  const figures = recordFigures(read.record)
+  const description = readDescription(draft.description).text
+  const exchange = exchangeIn(draft.questions)
+  const isPartial = phase === 'tallied' && lacksPaperVotes(figures)
+  const lacking = figures.paper?.totals === undefined ? texts.withoutPaper : texts.withoutPaperRankings
+  const standing = isMixing ? texts.mixing : isPartial ? lacking : texts.standing[phase]
+  return {
+    title: draft.name,
+    body: [
+      element('h1', {}, foreign(draft.name)),
+      description !== '' &&
+        exchange === undefined &&
+        element('p', { class: 'description' }, foreign(description)),
+      // Nobody votes in an exchange.
+      exchange === undefined || phase === 'abandoned'
+        ? element('p', {}, element('strong', {}, standing))
+        : element('p', {}, element('strong', {}, texts.exchange)),
+      exchange && element('p', {}, element('a', { href: `#${exchange.election}` }, texts.toElection)),
+      reason !== undefined && element('p', {}, texts.reason(reason)),
+      section(texts.awaited, ...awaitedOf(words, view)),
+      figures.result && section(texts.result, ...resultTables(words, figures), shareNote(words, figures)),
+      actionsOf(words, read.record, exchange !== undefined),
+      section(
+        texts.turnout,
+        turnoutTable(words, figures, exchange === undefined && read.record.board !== undefined),
+      ),
+      figures.result === undefined && questionsSection(words, draft.questions),
+      exchange === undefined && translationsSection(words, read.record),
+      section(
+        texts.dates,
+        times(
+          exchange === undefined
+            ? [
+                [texts.begins, format.time(draft.opensAt)],
+                [texts.ends, format.time(draft.closesAt)],
+              ]
+            : [[texts.exchange, `${format.time(draft.opensAt)} – ${format.time(draft.closesAt)}`]],
+        ),
+      ),
+      section(texts.key, ...keyHolders(words, view)),
+      section(texts.committee, ...committee(words, read, genesis)),
+      element('p', { class: 'quiet' }, texts.certified(format.number(read.height), format.time(read.time))),
+      ways(words, draft.uuid),
+    ],
+  }
+}
+
+/** What visitors can do. The button is for what most of them want: to vote, or to recount the result. */
+function actionsOf(
+  { texts }: Words,
+  { draft: { uuid }, phase, board }: ElectionRecord,
+  isExchange: boolean,
+): HTMLElement {
+  const hasResult = phase === 'tallied'
+  return element(
+    'p',
+    { class: 'actions' },
+    phase === 'open' &&
+      !isExchange &&
+      element('a', { class: 'button', href: votingAddress(uuid) }, texts.toVoting),
+    board !== undefined &&
+      element(
+        'a',
+        { class: hasResult && 'button', href: `#${uuid}/recount` },
+        hasResult ? texts.recount.here : texts.recount.soFar,
+      ),
+    element('a', { href: `#${uuid}/records` }, texts.records.see),
+  )
+}
+
+function times(rows: readonly (readonly [name: string, time: string])[]): HTMLElement {
+  const items = rows.map(([name, time]) =>
+    element('div', {}, element('dt', {}, name), element('dd', {}, time)),
+  )
+  return element('dl', { class: 'facts' }, ...items)
+}
+
+/** The steps that the election waits for, and who must do them. */
+function awaitedOf({ texts, format, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
+  const { record, ceremony } = read
+  const { draft, phase, roll, paper } = record
+  const names = (places: readonly number[]): readonly string[] =>
+    places.map((place) => holderText(keyHolder(allTrustees(draft)[place]!, genesis), custody))
+  const lines: string[] = []
+  if (phase === 'draft') {
+    const places = awaitedPlaces(ceremony)
+    const isTimed = places.some((place) => place >= ceremony.mandatory.length)
+    const until = isTimed ? ceremony.deadline : draft.opensAt
+    if (places.length > 0) lines.push(texts.awaitsKey(format.all(names(places)), format.time(until)))
+    const registrars = registrarNames(draft.registrars, genesis)
+    if (roll === undefined)
+      lines.push(texts.awaitsRoll(format.number(draft.registrarThreshold), format.all(registrars)))
+  }
+  const { turn = 0, deadline = 0 } = record.mixing ?? {}
+  if (turn !== 0) {
+    const name = format.all(names([placeOfOwner(draft, ceremony, turn)]))
+    lines.push(texts.awaitsShuffle(name, format.time(deadline)))
+  } else if (phase === 'decrypting') {
+    const { mandatory, members, needed } = missingDecryptions(record, ceremony)
+    if (mandatory.length > 0) lines.push(texts.awaitsMandatory(format.all(names(mandatory))))
+    if (members.length > 0) lines.push(texts.awaitsMembers(format.number(needed), format.all(names(members))))
+  }
+  for (const { step, mandatory, members, needed } of ticketSteps(read)) {
+    const line = [
+      texts.awaitsTickets[step],
+      ...(mandatory.length > 0 ? [texts.needsAll(format.all(names(mandatory)))] : []),
+      ...(members.length > 0 ? [texts.needsSome(format.number(needed), format.all(names(members)))] : []),
+    ].join(' ')
+    if (!lines.includes(line)) lines.push(line)
+  }
+  const isOver = phase === 'decrypting' || phase === 'tallied'
+  if (isOver && (paper?.struck ?? 0) > 0 && agreedTotals(record) === undefined)
+    lines.push(texts.awaitsPaper(format.number(draft.registrarThreshold)))
+  return lines.length === 0 ? [] : [element('ul', {}, ...lines.map((line) => element('li', {}, line)))]
+}
+
+/** The questions with their answers, for people who want to know what the vote is about. */
+export function questionsSection(words: Words, questions: readonly AnyQuestion[]): HTMLElement | undefined {
+  const { texts } = words
+  const [first] = questions
+  if (first !== undefined && isNumbers(first) && exchangeIn(questions) !== undefined)
+    return countOf(words, first)
+  const ruleOf = (question: AnyQuestion): Child => {
+    if (isNumbers(question)) return countOf(words, question)
+    return !isLists(question) && element('p', {}, texts.rule(question.min, question.max, question.blank))
+  }
+  const parts = questions.flatMap((question) => [
+    element('h3', {}, foreign(question.question)),
+    ruleOf(question),
+    element('ul', {}, ...question.answers.flat().map((answer) => element('li', {}, foreign(answer)))),
+  ])
+  return section(texts.questions, ...parts)
+}
+
+function keyHolders({ texts, custody }: Words, { read, genesis }: ElectionView): readonly Child[] {
+  const { draft, phase } = read.record
+  const isCounting = phase === 'sorting' || phase === 'decrypting' || phase === 'tallied'
+  const names = allTrustees(draft).map((party) => holderText(keyHolder(party, genesis), custody))
+  const holders = custodyOf(read, genesis)
+  const parts = holders.alone.length === 0 ? texts.parts : { ...texts.parts, member: texts.wholeKey }
+  const rows = trusteeViews(read).map(({ role, awaited, hasDecrypted, hasShuffled }, place) => {
+    const now = [
+      ...(hasShuffled ? [texts.hasShuffled] : []),
+      ...(hasDecrypted ? [texts.hasDecrypted] : isCounting && awaited ? [texts.isAwaited] : []),
+    ]
+    const done = now.map((what) => element('div', {}, element('strong', {}, what)))
+    return [names[place], element('div', {}, parts[role], ...done)]
+  })
+  const { dangers, facts } = custodyLines(holders, custody)
+  const isVote = exchangeIn(draft.questions) === undefined
+  const shown = facts.filter((line) => isVote || line !== custody.texts.revealed)
+  return [
+    isVote && element('p', {}, draft.questions.some(isNumbers) ? texts.keyStoryMixed : texts.keyStory),
+    ...dangers.map((line) => element('p', { class: 'panel' }, element('strong', {}, line))),
+    ...shown.map((line) => element('p', {}, line)),
+    table([texts.trustee, texts.part], rows),
+  ]
+}
+
+function committee(
+  { texts, format }: Words,
+  { record }: CertifiedElection,
+  genesis: CertifiedGenesis,
+): readonly Child[] {
+  const { draft, roll, rolls } = record
+  const signers = roll?.signers ?? rolls.flatMap((one) => one.signers)
+  const names = registrarNames(draft.registrars, genesis)
+  const rows = draft.registrars.map((key, i) => {
+    const hasSigned = signers.some((signer) => equalBytes(signer, key))
+    return [foreign(names[i] ?? ''), hasSigned ? texts.hasSigned : texts.hasNotSigned]
+  })
+  const rule = texts.committeeRule(format.number(draft.registrarThreshold), format.number(names.length))
+  return [element('p', {}, rule), table([texts.registrar, texts.signature], rows)]
+}
+
+function registrarNames(keys: readonly Uint8Array[], genesis: CertifiedGenesis): readonly string[] {
+  return keys.map((key) => genesis.nameOf('registrar', key) ?? '')
+}

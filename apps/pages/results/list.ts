@@ -1,0 +1,202 @@
+/** The list of all elections of the network, by what visitors look for. The electorates of a poll are one entry. */
+import { exchangesAmong } from '../../../core/election/any/index.ts'
+import {
+  type ElectionSummary,
+  electorateUuid,
+  isIdTaken,
+  MAX_ELECTORATES,
+  pollIdIn,
+} from '../../../core/ledger/index.ts'
+import { element, foreign } from '../parts/element.ts'
+import type { Screen } from '../parts/frame.ts'
+import type { Words } from './words.ts'
+
+/** Lists of this length and longer can be searched. */
+const SEARCHED_FROM = 12
+
+type Group = keyof Words['texts']['groups']
+const GROUPS: Readonly<Record<ElectionSummary['phase'], Group>> = {
+  draft: 'coming',
+  frozen: 'coming',
+  open: 'open',
+  sorting: 'counting',
+  decrypting: 'counting',
+  tallied: 'tallied',
+  abandoned: 'abandoned',
+}
+
+interface Listed {
+  readonly elections: readonly ElectionSummary[]
+  /** The key of each one's administrator. */
+  readonly administrators: readonly string[]
+  /** The election of each exchange. Default: what their uuids suggest. */
+  readonly exchanges?: ReadonlyMap<string, string>
+}
+
+/** An election or a poll. */
+export interface Entry {
+  readonly id: string
+  readonly name: string
+  readonly group: Group
+  readonly first: ElectionSummary
+  readonly electorates: number
+  /** The exchanges that make the roll. */
+  readonly exchanges: readonly string[]
+}
+
+/** Draws the list. */
+export function listScreen(words: Words, listed: Listed): Screen {
+  const { texts } = words
+  if (listed.elections.length === 0)
+    return { title: texts.elections, body: [element('p', {}, texts.noElection)] }
+  const entries = entriesOf(listed)
+  const lists = (Object.keys(texts.groups) as Group[]).flatMap((group) => {
+    const some = entries.filter((entry) => entry.group === group)
+    if (some.length === 0) return []
+    const items = some.map((entry) => itemOf(words, entry))
+    return element(
+      'section',
+      {},
+      element('h2', {}, texts.groups[group]),
+      element('ul', { class: 'rows' }, ...items),
+    )
+  })
+  const recountLink = element('p', {}, element('a', { href: '#recount' }, texts.recount.fileHeading))
+  const search = entries.length >= SEARCHED_FROM && searchField(words, lists)
+  return { title: texts.elections, body: [element('p', {}, texts.about), search, ...lists, recountLink] }
+}
+
+/** Puts the newest elections first. */
+export function entriesOf(listed: Listed): readonly Entry[] {
+  const { elections, administrators } = listed
+  const polls = pollsAmong(listed)
+  const byId = new Map<string, ElectionSummary[]>()
+  const uuids = elections.map(({ uuid }) => uuid)
+  const exchanges = [...(listed.exchanges ?? exchangesAmong(uuids, administrators))]
+  const hidden = new Set(exchanges.map(([exchange]) => exchange))
+  for (const election of elections.filter(({ uuid }) => !hidden.has(uuid))) {
+    // An ordinary election can have the id of a poll as its uuid.
+    const poll = polls.get(election.uuid)
+    const key = poll === undefined ? election.uuid : `poll ${poll}`
+    byId.set(key, [...(byId.get(key) ?? []), election])
+  }
+  return [...byId.values()]
+    .map((all): Entry => {
+      const [first, ...others] = [...all].sort((a, b) => (a.uuid < b.uuid ? -1 : 1))
+      const { uuid, name, phase } = first!
+      const own = exchanges.flatMap(([exchange, of]) => (of === uuid ? [exchange] : []))
+      const common = { first: first!, electorates: 1 + others.length, exchanges: own }
+      return others.length === 0
+        ? { ...common, id: uuid, name, group: GROUPS[phase] }
+        : {
+            ...common,
+            id: pollIdIn(uuid)!,
+            name: pollName(name),
+            group: GROUPS[leastAdvanced([first!, ...others])],
+          }
+    })
+    .reverse()
+}
+
+/**
+ * Returns the poll's id for each uuid of an electorate. Electorates are numbered from 0 without a gap, and have
+ * the same administrator, times and poll's name. Only the poll's own page verifies the id, which needs the records.
+ */
+function pollsAmong({ elections, administrators }: Listed): ReadonlyMap<string, string> {
+  const common = new Map<string, string>()
+  for (const [i, { uuid, name, opensAt, closesAt }] of elections.entries())
+    if (pollIdIn(uuid) !== undefined && name.includes(': '))
+      common.set(uuid, JSON.stringify([administrators[i], opensAt, closesAt, pollName(name)]))
+  const polls = new Map<string, string>()
+  const places = new Map(elections.map(({ uuid }, place) => [uuid, place]))
+  for (const [uuid, ofFirst] of common) {
+    const id = pollIdIn(uuid)!
+    if (uuid !== electorateUuid(id, 0)) continue
+    const uuids: string[] = []
+    for (let i = 0; i < MAX_ELECTORATES && common.get(electorateUuid(id, i)) === ofFirst; i++)
+      uuids.push(electorateUuid(id, i))
+    const own = uuids.map((one) => places.get(one)!)
+    if (!isIdTaken(places.get(id), own)) for (const one of uuids) polls.set(one, id)
+  }
+  return polls
+}
+
+function pollName(electionName: string): string {
+  return electionName.split(': ').slice(0, -1).join(': ')
+}
+
+const ORDER: readonly ElectionSummary['phase'][] = [
+  'open',
+  'sorting',
+  'decrypting',
+  'draft',
+  'frozen',
+  'tallied',
+  'abandoned',
+]
+
+/** The phase that says most about several elections: one that still goes on, if there is one. */
+function leastAdvanced(some: readonly ElectionSummary[]): ElectionSummary['phase'] {
+  return ORDER.find((phase) => some.some((election) => election.phase === phase)) ?? 'abandoned'
+}
+
+function itemOf({ texts, format }: Words, entry: Entry): HTMLElement {
+  const { id, name, group, first, electorates, exchanges } = entry
+  const { opensAt, closesAt } = first
+  const times: Readonly<Record<Group, string | undefined>> = {
+    coming: texts.votingFrom(format.time(opensAt)),
+    open: texts.votingUntil(format.time(closesAt)),
+    counting: texts.votingEnded(format.time(closesAt)),
+    tallied: texts.votingEnded(format.time(closesAt)),
+    abandoned: undefined,
+  }
+  const several = electorates > 1 && ` (${texts.electorates(format.number(electorates))})`
+  const time = times[group]
+  return element(
+    'li',
+    {},
+    element('a', { href: `#${id}` }, foreign(name)),
+    several,
+    time !== undefined && element('span', { class: 'quiet' }, time),
+    exchanges.length > 0 &&
+      element(
+        'span',
+        { class: 'quiet' },
+        `${texts.exchange}: `,
+        ...exchanges.flatMap((uuid, i) => [
+          i > 0 && ', ',
+          element('a', { href: `#${uuid}` }, format.number(i + 1)),
+        ]),
+      ),
+  )
+}
+
+/** What the visitor searches for. It outlives the drawing, because the list is drawn again from time to time. */
+let searched = ''
+
+/** A field that hides all elections without the typed text in their names. */
+function searchField({ texts }: Words, lists: readonly HTMLElement[]): HTMLElement {
+  const none = element('p', { role: 'status' })
+  const search = (): void => {
+    const wanted = searched.trim().toLocaleLowerCase()
+    for (const list of lists) {
+      const items = [...list.querySelectorAll('li')]
+      for (const item of items)
+        item.hidden = !item.querySelector('a')?.textContent.toLocaleLowerCase().includes(wanted)
+      list.hidden = items.every((item) => item.hidden)
+    }
+    none.textContent = lists.every((list) => list.hidden) ? texts.noMatch : ''
+  }
+  const oninput = (event: Event): void => {
+    searched = (event.target as HTMLInputElement).value
+    search()
+  }
+  search()
+  return element(
+    'div',
+    {},
+    element('label', { class: 'field', for: 'search' }, texts.search),
+    element('input', { type: 'search', id: 'search', value: searched, oninput }),
+    none,
+  )
+}

@@ -1,0 +1,122 @@
+/**
+ * The observers' pages: starts here. The part of the address after `#` names what is shown: nothing for the list, the id of an election or a poll, `ID/records`
+ * for its acts, `ID/recount` for its recount, and `recount` for that of a file, which works without the network.
+ */
+
+import { CUSTODY_TEXTS } from '../../../client/custody/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { CUSTODY_OTHERS, custodyWords } from '../parts/custody/languages.ts'
+import { button, element } from '../parts/element.ts'
+import { createFrame, type Screen } from '../parts/frame.ts'
+import { connectEarly, loadSite } from '../parts/opening.ts'
+import { errorDetails, errorText, PageError } from '../parts/problem.ts'
+import { commonTexts, openTranslation } from '../parts/translation.ts'
+import { createFormat } from './format.ts'
+import type { Network } from './network.ts'
+import { TEXTS, type Texts } from './texts/en.ts'
+import { OTHERS } from './texts/others.ts'
+import type { Words } from './words.ts'
+
+/** How often a page asks again, so that new figures and results appear by themselves. */
+const REFRESH_MS = 20_000
+
+const [site, translation] = await Promise.all([
+  loadSite().catch(() => undefined),
+  openTranslation<Texts>(TEXTS, OTHERS),
+])
+if (site !== undefined) connectEarly(site)
+const custodyTexts = await translation.add(CUSTODY_TEXTS, CUSTODY_OTHERS)
+const words = (): Words => {
+  const language = translation.language()
+  return {
+    language,
+    texts: translation.texts(),
+    format: createFormat(language),
+    custody: custodyWords(language, custodyTexts()),
+  }
+}
+const frame = createFrame(site ?? {}, translation.language, translation.choose)
+
+/** Loads a part of the page. */
+async function part<T>(loading: Promise<T>): Promise<T> {
+  return loading.catch((cause: unknown) => {
+    throw new PageError('no-peer', 'a part of the page did not arrive', cause)
+  })
+}
+
+let connecting: Promise<Network> | undefined
+/** Connects once. After a failure, the next question tries again. */
+function network(): Promise<Network> {
+  connecting ??= Promise.all([part(import('./observing.ts')), site ?? loadSite()]).then(
+    ([{ openNetwork }, settings]) => openNetwork(settings),
+  )
+  connecting.catch(() => {
+    connecting = undefined
+  })
+  return connecting
+}
+
+/** Ends what the current address does, when the visitor leaves it. */
+let leave = (): void => {}
+/** Counts the visited addresses. An answer for an address that the visitor has left is dropped. */
+let visit = 0
+
+/** Shows what the address names, and keeps it up to date until the visitor leaves. */
+async function show(): Promise<void> {
+  const own = ++visit
+  leave()
+  leave = () => {}
+  const [id = '', place] = location.hash
+    .slice(1)
+    .replace(/^recount$/, '/recount')
+    .split('/')
+  frame.show(() => ({
+    title: words().texts.elections,
+    body: [element('p', { class: 'waiting' }, words().texts.asking)],
+  }))
+  try {
+    if (place === 'recount') return await showRecount(own, id)
+    const { observe, observeRecords } = await part(import('./observing.ts'))
+    const read = async (): ReturnType<typeof observe> =>
+      (place === 'records' ? observeRecords : observe)(await network(), id, words)
+    let observed = await read()
+    if (own !== visit) return
+    frame.show(() => observed.draw())
+    while (observed.isGoingOn) {
+      await new Promise((resolve) => setTimeout(resolve, REFRESH_MS))
+      const next = document.hidden ? observed : await read().catch(() => observed)
+      if (own !== visit) return
+      if (next === observed) continue
+      observed = next
+      frame.redraw()
+    }
+  } catch (error) {
+    if (own === visit) frame.show(() => problemScreen(error))
+  }
+}
+
+async function showRecount(own: number, id: string): Promise<void> {
+  const { openRecount } = await part(import('./recount/page.ts'))
+  const record = id === '' ? undefined : await recordOf(id)
+  if (own === visit) leave = openRecount({ words, frame, network, problem: problemScreen, record })
+}
+
+async function recordOf(id: string): Promise<ElectionRecord> {
+  const [{ answered }, { client }] = await Promise.all([part(import('./observing.ts')), network()])
+  return (await answered(client.election(id))).record
+}
+
+function problemScreen(error: unknown, retry: () => unknown = show): Screen {
+  const common = commonTexts(translation.language())
+  return {
+    title: words().texts.elections,
+    body: [
+      element('p', {}, errorText(error, common)),
+      element('p', { class: 'actions' }, button(common.tryAgain, retry)),
+      errorDetails(error, common),
+    ],
+  }
+}
+
+addEventListener('hashchange', () => void show())
+void show()

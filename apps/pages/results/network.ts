@@ -1,0 +1,64 @@
+/** The client of the observers' pages. It asks the hosts of the site, and certifies every answer. */
+
+import {
+  type Client,
+  type ClientError,
+  type Connection,
+  clientOf,
+  connect,
+  PsephosError,
+  type Trust,
+} from '../../../client/index.ts'
+import type { Site } from '../../../client/site.ts'
+import { type Result, toHex } from '../../../core/base/index.ts'
+import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
+import { createPageTransport } from '../../../network/browser.ts'
+import { openIndexedDatabase } from '../../../storage/browser.ts'
+import { clientOptions } from '../parts/opening.ts'
+import { learnTranslations } from '../parts/translations.ts'
+
+/** A network, and what the page trusts. */
+export interface Network {
+  readonly client: Client
+  readonly trust: Trust
+}
+
+/** Opens the network of a site. Throws a `PsephosError` if the genesis file is not that of the site's network. */
+export async function openNetwork(site: Site): Promise<Network> {
+  const { genesis: file, peers = [], store = '' } = await clientOptions(site)
+  const networkId = networkIdOf(file)
+  const genesis = parseGenesis(file)
+  if (!genesis.ok) throw new PsephosError('genesis-invalid', genesis.error.detail)
+  if (toHex(networkId) !== site.network)
+    throw new PsephosError('wrong-network', `the genesis file is that of network ${toHex(networkId)}`)
+  const trust = { genesis: genesis.value, networkId }
+  const open = (openDatabase?: () => ReturnType<typeof openIndexedDatabase>): Promise<Connection> =>
+    connect(
+      { trust, peers },
+      { createTransport: createPageTransport, openDatabase, wallClock: () => Date.now() },
+    )
+  // If the browser stores nothing, as in some private windows, the client begins with the genesis file.
+  const { reader } = await open(() => openIndexedDatabase(store, { indexedDB, IDBKeyRange })).catch(() =>
+    open(),
+  )
+  const client = clientOf(reader)
+  const election: Client['election'] = async (uuid) => {
+    const read = await client.election(uuid)
+    if (read.ok) await learnTranslations(read.value.record.draft.description)
+    return read
+  }
+  const poll: Client['poll'] = async (id) => {
+    const read = await client.poll(id)
+    const [first] = read.ok ? read.value.electorates : []
+    if (first !== undefined) await learnTranslations(first.read.record.draft.description)
+    return read
+  }
+  return { client: { ...client, election, poll }, trust }
+}
+
+/** Returns the value of an answer, or throws its refusal as a `PsephosError`. */
+export async function answered<T>(answer: Promise<Result<T, ClientError>>): Promise<T> {
+  const result = await answer
+  if (result.ok) return result.value
+  throw new PsephosError(result.error.code as PsephosError['code'], result.error.detail)
+}

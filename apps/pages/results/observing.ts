@@ -1,0 +1,50 @@
+/** The part of the page that is loaded while the first screen is already there: the client, and the screens that it fills. */
+import { checkedExchangesAmong } from '../../../core/election/any/index.ts'
+import { isPollId } from '../../../core/ledger/index.ts'
+import type { Draw } from '../parts/frame.ts'
+import { electionScreen } from './election.ts'
+import { listScreen } from './list.ts'
+import { answered, type Network, openNetwork } from './network.ts'
+import { pollScreen } from './poll.ts'
+import { recordsScreen } from './records.ts'
+import type { Words } from './words.ts'
+
+export { answered, openNetwork }
+
+/** What an address shows. */
+export interface Observed {
+  readonly draw: Draw
+  /** Whether it can change. Then the page asks again from time to time. */
+  readonly isGoingOn: boolean
+}
+
+/** Reads an election or a poll, or without an id the list of all elections. */
+export async function observe({ client }: Network, id: string, words: () => Words): Promise<Observed> {
+  if (id === '') {
+    const listed = await answered(client.elections())
+    const exchanges = await checkedExchangesAmong(listed, async (uuid) => {
+      const read = await client.election(uuid)
+      return read.ok ? read.value.record.draft.questions : undefined
+    })
+    return { draw: () => listScreen(words(), { ...listed, exchanges }), isGoingOn: true }
+  }
+  const poll = isPollId(id) ? await client.poll(id) : undefined
+  if (poll?.ok) {
+    const genesis = await answered(client.genesis())
+    return { draw: () => pollScreen(words(), poll.value, genesis), isGoingOn: !poll.value.isComplete }
+  }
+  // A later election can have the poll's id. It must not stand in for a poll that cannot be read.
+  if (poll !== undefined && poll.error.code !== 'unknown-election') await answered(Promise.resolve(poll))
+  const [election, genesis] = await Promise.all([answered(client.election(id)), answered(client.genesis())])
+  const { phase, paper } = election.record
+  // Computes the result again from the trustees' decryptions, and throws if it is another one.
+  if (phase === 'tallied') await answered(client.result(id))
+  const isOver = phase === 'abandoned' || (phase === 'tallied' && paper === undefined)
+  return { draw: () => electionScreen(words(), { read: election, genesis }), isGoingOn: !isOver }
+}
+
+/** Reads every act of an election. */
+export async function observeRecords({ client }: Network, id: string, words: () => Words): Promise<Observed> {
+  const records = await answered(client.records(id))
+  return { draw: () => recordsScreen(words(), records), isGoingOn: false }
+}

@@ -1,0 +1,65 @@
+/** A poll over several electorates: the sum of their results, and how each of them stands. */
+import { loneRegistrarLines } from '../../../client/custody/index.ts'
+import {
+  allVoters,
+  type CertifiedGenesis,
+  type CertifiedPoll,
+  custodyOf,
+  isPaperMissing,
+  pollFigures,
+  readDescription,
+  recordFigures,
+} from '../../../client/index.ts'
+import { element, foreign } from '../parts/element.ts'
+import type { Screen } from '../parts/frame.ts'
+import { questionsSection } from './election.ts'
+import { resultTables, shareNote, turnoutTable } from './result.ts'
+import { section, table, type Words, ways } from './words.ts'
+
+/** Draws the page of a poll. */
+export function pollScreen(words: Words, poll: CertifiedPoll, genesis: CertifiedGenesis): Screen {
+  const { texts, format } = words
+  const { name, electorates, isComplete, otherDescriptions } = poll
+  const { record } = electorates[0]!.read
+  const sum = pollFigures(poll)
+  const missing = electorates.filter((one) => one.result === undefined || isPaperMissing(one))
+  const rows = electorates.map(({ name, read }) => {
+    const { draft, phase, roll, board } = read.record
+    const isKnown = roll !== undefined && board !== undefined
+    return [
+      element('a', { href: `#${draft.uuid}` }, foreign(name)),
+      texts.phases[phase],
+      isKnown
+        ? texts.numberOf(format.number(allVoters(recordFigures(read.record))), format.number(roll.voters))
+        : '',
+    ]
+  })
+  const custodies = electorates.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
+  return {
+    title: name,
+    body: [
+      record.draft.description !== '' &&
+        element('p', { class: 'description' }, foreign(readDescription(record.draft.description).text)),
+      element('p', {}, texts.pollStory(format.number(electorates.length))),
+      otherDescriptions &&
+        element(
+          'p',
+          { class: 'panel' },
+          element('strong', {}, texts.otherDescriptions(format.all(otherDescriptions))),
+        ),
+      ...loneRegistrarLines(custodies, words.custody).map((line) => element('p', {}, line)),
+      sum === undefined
+        ? element('p', {}, element('strong', {}, texts.noSumYet))
+        : section(
+            isComplete ? texts.pollResult : texts.partialResult,
+            !isComplete && element('p', {}, texts.withoutSome(format.all(missing.map((one) => one.name)))),
+            ...resultTables(words, sum),
+            shareNote(words, sum),
+            turnoutTable(words, sum, true),
+          ),
+      section(texts.electoratesHeading, table([texts.electorate, texts.phase, texts.turnout], rows)),
+      sum === undefined && questionsSection(words, record.draft.questions),
+      ways(words),
+    ],
+  }
+}

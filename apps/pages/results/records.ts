@@ -1,0 +1,75 @@
+/** Who did what in an election, and when. Ballots are only counted, by days of which quiet ones are merged. */
+
+import { holderText } from '../../../client/custody/index.ts'
+import { type Act, actsForPeople, custodyOf, type ElectionRecords } from '../../../client/index.ts'
+import { element, foreign } from '../parts/element.ts'
+import type { Screen } from '../parts/frame.ts'
+import { section, table, type Words, ways } from './words.ts'
+
+/** Draws the acts of an election. */
+export function recordsScreen(words: Words, { read, genesis, acts, blocks, days }: ElectionRecords): Screen {
+  const { texts, format } = words
+  const { records } = texts
+  const { uuid, name } = read.record.draft
+  const times = new Map(blocks.map(({ height, time }) => [height, time]))
+  // Many acts happen within a minute, whose time then stands only before the first one.
+  let last = ''
+  const items = actsForPeople(acts).map((act) => {
+    const time = timeText(words, act, format.time(times.get(act.height) ?? 0))
+    const isNew = time !== last
+    last = time
+    return element('li', {}, isNew && element('span', { class: 'quiet' }, time), sentence(words, act))
+  })
+  const proofs = blocks.map(({ height, blockId, signers }) => [
+    element('span', {}, format.number(height), ' ', element('code', {}, blockId.slice(0, 16))),
+    foreign(format.all(signers)),
+  ])
+  // Acts have the names that the draft gives its trustees.
+  const custody = custodyOf(read, genesis)
+  const outside = [...custody.mandatory, ...custody.members].filter(({ standing }) => standing === 'outside')
+  return {
+    title: records.titleOf(name),
+    body: [
+      element('p', {}, records.story),
+      outside.length > 0 &&
+        element(
+          'p',
+          { class: 'panel' },
+          words.custody.texts.someOutside,
+          ' ',
+          format.all(outside.map((one) => holderText(one, words.custody))),
+        ),
+      element('ol', { class: 'rows' }, ...items),
+      days.length > 0 &&
+        section(
+          records.days,
+          element('p', {}, records.daysStory),
+          table(
+            [records.day, records.ballots],
+            days.map(({ from, to, ballots }) => [format.days(from, to), format.number(ballots)]),
+          ),
+        ),
+      element(
+        'details',
+        {},
+        element('summary', {}, records.proofs),
+        table([records.block, records.signers], proofs),
+      ),
+      element('p', {}, element('a', { href: `#${uuid}` }, texts.recount.back)),
+      ways(words, uuid),
+    ],
+  }
+}
+
+/** When an act happened. Of some acts, only the block before or after them is known. */
+function timeText({ texts: { records } }: Words, { bound }: Act, time: string): string {
+  if (bound === undefined) return records.at(time)
+  return bound === 'latest' ? records.atLatest(time) : records.atEarliest(time)
+}
+
+function sentence({ texts: { records } }: Words, act: Act): HTMLElement {
+  const { by } = act
+  if (by === undefined) return element('span', {}, records.act(act), '.')
+  const office = ` (${records.offices[by.office]}) `
+  return element('span', {}, element('b', {}, foreign(by.name)), office, records.act(act), '.')
+}

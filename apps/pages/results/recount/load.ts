@@ -1,0 +1,85 @@
+/** Fetches the archive of an election from the nodes. The client certifies it while it arrives. */
+import { type CertifiedExport, type Client, proofsFileOf } from '../../../../client/index.ts'
+import { answered } from '../network.ts'
+
+/** Bytes that are collected before the browser gets them. It can keep large blobs on the disk. */
+const PART_BYTES: number = 4 * 1024 * 1024
+
+/** Up to this size, the page looks for ballots that are missing in an archive. That needs the whole archive in memory. */
+const SEARCHED_BYTES_MAX: number = 256 * 1024 * 1024
+
+/** How much has arrived. `isBusy`: all nodes are busy and will be asked again. */
+export interface Arrived {
+  readonly entries: number
+  readonly all: number
+  readonly bytes: number
+  readonly isBusy: boolean
+}
+
+/** An archive with the certified record to which it belongs. */
+export interface Loaded {
+  readonly archive: Blob
+  /** The file of factor proofs. Undefined if the election has none. */
+  readonly proofs: Blob | undefined
+  readonly certified: CertifiedExport
+}
+
+/** Fetches an archive. */
+export async function loadArchive(
+  client: Client,
+  uuid: string,
+  onProgress: (arrived: Arrived) => void,
+  signal: AbortSignal,
+): Promise<Loaded> {
+  let blobs: Blob[] = []
+  let waiting: Uint8Array[] = []
+  let waitingBytes = 0
+  let last: Arrived = { entries: 0, all: 0, bytes: 0, isBusy: false }
+  const collect = (): void => {
+    blobs.push(new Blob(waiting as BlobPart[]))
+    waiting = []
+    waitingBytes = 0
+  }
+  const sink = {
+    write: (piece: Uint8Array) => {
+      waiting.push(piece)
+      waitingBytes += piece.length
+      if (waitingBytes >= PART_BYTES) collect()
+    },
+    restart: () => {
+      blobs = []
+      waiting = []
+      waitingBytes = 0
+    },
+  }
+  const tell = (arrived: Partial<Arrived>): void => {
+    last = { ...last, isBusy: false, ...arrived }
+    onProgress(last)
+  }
+  tell({})
+  const certified = await answered(
+    client.exportTo(uuid, sink, {
+      signal,
+      onProgress: ({ events, of, bytes }) => tell({ entries: events, all: of, bytes }),
+      onBusy: () => tell({ isBusy: true }),
+    }),
+  )
+  collect()
+  const proofs = proofsFileOf(certified.record)
+  return { archive: new Blob(blobs), proofs: proofs && new Blob([proofs as BlobPart]), certified }
+}
+
+/**
+ * Checks that an archive lacks only ballots of people who voted on paper. Rejects with `urn-wrong` if others are missing. Returns false if the archive is too
+ * large for this check.
+ */
+export async function checkMissing(
+  client: Client,
+  archive: Blob,
+  { record }: CertifiedExport,
+): Promise<boolean> {
+  if ((record.paper?.leftOut ?? 0) === 0) return true
+  if (archive.size > SEARCHED_BYTES_MAX) return false
+  await answered(client.urn({ archive: new Uint8Array(await archive.arrayBuffer()), record }))
+  return true
+}

@@ -1,0 +1,133 @@
+/** The screen of a finished recount: the verdict, the result beside the certified one, and every check. */
+
+import { differenceOf } from '../../../../client/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { type AuditReport, isNotYet } from '../../../../core/election/audit/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { button, type Child, element } from '../../parts/element.ts'
+import type { Screen } from '../../parts/frame.ts'
+import { pairs, table, type Words, ways } from '../words.ts'
+import type { Recounted } from './orders.ts'
+import { checkWords } from './running.ts'
+import { recountedVotes } from './votes.ts'
+
+/** The addresses under which the visitor can save the archive and its proofs, by the endings of their names. */
+export type Downloads = { readonly bel: string; readonly proofs?: string }
+
+/** What a recount found, and what it is compared with. */
+export interface Outcome extends Recounted {
+  readonly seconds: number
+  /** The certified record of the election, if the network has told it. */
+  readonly record?: ElectionRecord | undefined
+  /** Whether the archive lacks no ballots except those of people who voted on paper. Undefined if this was not checked. */
+  readonly isWhole?: boolean | undefined
+  /** Only if the archive was loaded from the network. */
+  readonly download?: Downloads | undefined
+}
+
+/** Draws the outcome. `again` begins the recount of a file. */
+export function outcomeScreen(words: Words, outcome: Outcome, again: () => void): Screen {
+  const { texts, format } = words
+  const { recount } = texts
+  const { report, seconds, record, download, isWhole } = outcome
+  const { name, ballots, counted, election } = report
+  const leftOut = record?.paper?.leftOut ?? 0
+  return {
+    title: name === '' ? recount.title : recount.titleOf(name),
+    body: [
+      verdictOf(words, outcome),
+      ...limitsOf(words, report),
+      ...recountedVotes(words, report, record),
+      ballots > 0 &&
+        pairs([
+          [recount.checked, format.number(ballots)],
+          [recount.counting, format.number(counted)],
+          [recount.duration, recount.seconds(format.number(Math.ceil(seconds)))],
+        ]),
+      leftOut > 0 &&
+        element('p', {}, recount.leftOut(format.number(leftOut), leftOut), isWhole && ` ${recount.noOther}`),
+      checksOf(words, report),
+      download !== undefined &&
+        element('p', {}, element('a', { href: download.bel, download: `${election}.bel` }, recount.save)),
+      download?.proofs !== undefined &&
+        element(
+          'p',
+          {},
+          element('a', { href: download.proofs, download: `${election}.proofs` }, recount.saveProofs),
+        ),
+      element('p', {}, element('a', { href: 'https://www.belenios.org/' }, recount.tool)),
+      element('p', { class: 'actions' }, button(recount.again, again, { class: 'secondary' })),
+      record !== undefined && element('p', {}, element('a', { href: `#${record.draft.uuid}` }, recount.back)),
+      ways(words, record?.draft.uuid),
+    ],
+  }
+}
+
+function verdictOf({ texts: { recount } }: Words, { report, record, head }: Outcome): HTMLElement {
+  const panel = (isGood: boolean, title: string, ...more: readonly Child[]): HTMLElement =>
+    element('section', { class: isGood ? 'panel' : 'mistakes' }, element('h2', {}, title), ...more)
+  const isOver = report.result !== undefined
+  if (report.outcomes.length === 0 && !report.ok)
+    return panel(false, recount.notARecord, element('p', {}, recount.notARecordAdvice), failures(report))
+  if (!report.ok)
+    return panel(false, recount.unsound, failures(report), element('p', {}, recount.unsoundAdvice))
+  const sound = report.unproven === undefined ? recount.sound : recount.soundUnproven
+  if (record === undefined)
+    return panel(true, isOver ? sound : recount.soundSoFar, element('p', {}, recount.alone))
+  const difference = differenceOf(record, report) ?? (isLast(record, head) ? undefined : '')
+  if (difference === undefined) return panel(true, isOver ? recount.agrees : recount.agreesSoFar)
+  // No earlier file of an open election has a result.
+  const isOpen = record.phase === 'open' && !isOver
+  return panel(
+    isOpen,
+    recount.different,
+    difference !== '' && exact(difference),
+    isOpen && element('p', {}, recount.earlier),
+  )
+}
+
+/** Says what a recount that passed has not proven. */
+function limitsOf(
+  { texts: { recount }, format }: Words,
+  { ok, unproven, irregular }: AuditReport,
+): readonly Child[] {
+  if (!ok || unproven === undefined) return []
+  return [
+    element('p', {}, recount.unproven),
+    irregular !== undefined && element('p', {}, recount.irregular(format.number(irregular))),
+  ]
+}
+
+/** Whether the archive ends with the entry that the institutions have signed. */
+function isLast({ board }: ElectionRecord, head: Recounted['head']): boolean {
+  return board !== undefined && head?.height === board.height && head.hash === toHex(board.hash)
+}
+
+/** A sentence of the checks, which are in English and name entries of the record. */
+function exact(text: string): HTMLElement {
+  return element('p', { lang: 'en', dir: 'ltr', translate: 'no', class: 'exact' }, text)
+}
+
+function failures({ checks }: AuditReport): HTMLElement {
+  const failed = checks.filter(({ ok, detail }) => !ok && detail?.startsWith('not checked') !== true)
+  return element('div', {}, ...failed.map(({ id, detail = '' }) => exact(`${id}: ${detail}`)))
+}
+
+function checksOf({ texts: { recount } }: Words, { checks }: AuditReport): HTMLElement {
+  const rows = checks.map(({ id, ok, detail }) => {
+    const isMissing = detail !== undefined && isNotYet(detail)
+    const outcome = ok ? (isMissing ? recount.notYet : recount.passed) : recount.failed
+    const what = `${id}: ${checkWords(recount, id)}`
+    const isNote = ok && detail !== undefined && !isMissing
+    return [
+      isNote ? element('div', {}, what, exact(detail)) : what,
+      ok ? outcome : element('strong', {}, outcome),
+    ]
+  })
+  return element(
+    'details',
+    {},
+    element('summary', {}, recount.checks),
+    table([recount.what, recount.outcome], rows),
+  )
+}

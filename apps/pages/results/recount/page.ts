@@ -1,0 +1,134 @@
+/** Leads a visitor through a recount: where the archive comes from, how far the recount is, and what came out. */
+import { isUuid } from '../../../../core/election/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { element } from '../../parts/element.ts'
+import type { Frame, Screen } from '../../parts/frame.ts'
+import { answered, type Network } from '../network.ts'
+import type { Words } from '../words.ts'
+import { checkMissing, type Loaded, loadArchive } from './load.ts'
+import type { Recounted } from './orders.ts'
+import { type Downloads, type Outcome, outcomeScreen } from './outcome.ts'
+import { recount } from './recount.ts'
+import { createRunningView, type RunningView } from './running.ts'
+import { type Beside, startScreen, titleOf } from './start.ts'
+
+/** What a recount needs from the page. */
+export interface RecountPage {
+  readonly words: () => Words
+  readonly frame: Frame
+  readonly network: () => Promise<Network>
+  /** Draws an error, and a button that tries again. */
+  readonly problem: (error: unknown, retry: () => void) => Screen
+  /** The election to recount. Without it, visitors can only recount a file. */
+  readonly record?: ElectionRecord | undefined
+}
+
+/** How long the outcome of a file waits for the network, which can say whether the file is the certified record. */
+const PATIENCE_MS = 3000
+/** The reason of a recount that ends because the visitor went elsewhere. */
+const LEFT = 'left'
+
+/** Shows where the archive can come from. Returns a function that ends the recount because the visitor leaves the page. */
+export function openRecount({ words, frame, network, problem, record }: RecountPage): () => void {
+  let stopping = new AbortController()
+  let download: Downloads | undefined
+  const leave = (): void => {
+    stopping.abort(LEFT)
+    for (const address of Object.values(download ?? {})) URL.revokeObjectURL(address)
+    download = undefined
+  }
+  const start = (isStopped = false): void => {
+    leave()
+    const uuid = record?.draft.uuid ?? ''
+    const ways = { recountHere: () => recountHere(uuid), recountFile, save: () => save(uuid) }
+    frame.show(() => startScreen(words(), { record, isStopped, ...ways }))
+  }
+
+  /** Does something that takes long, and that the visitor can stop. */
+  const underWay = async (
+    act: (onProgress: RunningView['update'], signal: AbortSignal) => Promise<void>,
+  ): Promise<void> => {
+    stopping = new AbortController()
+    const { signal } = stopping
+    const view = createRunningView(
+      words,
+      frame,
+      () => titleOf(words(), record),
+      () => stopping.abort(),
+    )
+    frame.show(view.draw)
+    try {
+      await act(view.update, signal)
+    } catch (error) {
+      if (!signal.aborted) frame.show(() => problem(error, start))
+      else if (signal.reason !== LEFT) start(true)
+    }
+  }
+
+  const save = (uuid: string): Promise<void> =>
+    underWay(async (onProgress, signal) => {
+      const loaded = await loadArchive((await network()).client, uuid, onProgress, signal)
+      start()
+      download = downloadsOf(loaded)
+      for (const [ending, href] of Object.entries(download))
+        element('a', { href, download: `${uuid}.${ending}` }).click()
+    })
+
+  const recountHere = (uuid: string): Promise<void> =>
+    underWay(async (onProgress, signal) => {
+      const { client } = await network()
+      const loaded = await loadArchive(client, uuid, onProgress, signal)
+      const { archive, proofs, certified } = loaded
+      const recounted = await timed(recount(archive, { onProgress, signal, proofs }))
+      const isWhole = await checkMissing(client, archive, certified)
+      signal.throwIfAborted()
+      download = downloadsOf(loaded)
+      show({ ...recounted, download, isWhole, record: certified.record })
+    })
+
+  const recountFile = (archive: File, beside: Beside): Promise<void> =>
+    underWay(async (onProgress, signal) => {
+      const recounted = await timed(recount(archive, { onProgress, signal, ...beside }))
+      const { election } = recounted.report
+      const asking = isUuid(election) ? certifiedRecord(election) : undefined
+      const early = await Promise.race([asking, waited(PATIENCE_MS)])
+      signal.throwIfAborted()
+      show({ ...recounted, record: early })
+      const late = early ?? (await asking)
+      if (late === early || signal.aborted) return
+      // The visitor is reading already, so the focus stays where it is.
+      outcome = { ...recounted, record: late }
+      frame.redraw()
+      frame.say(document.querySelector('main h2')?.textContent ?? '')
+    })
+
+  let outcome: Outcome
+  const show = (found: Outcome): void => {
+    outcome = found
+    frame.show(() => outcomeScreen(words(), outcome, () => start()))
+  }
+
+  /** What the network says of an election. Undefined if it does not answer, or does not know the election. */
+  const certifiedRecord = (election: string): Promise<ElectionRecord | undefined> =>
+    network()
+      .then(async ({ client }) => (await answered(client.election(election))).record)
+      .catch(() => undefined)
+
+  start()
+  return leave
+}
+
+function downloadsOf({ archive, proofs }: Loaded): Downloads {
+  return { bel: URL.createObjectURL(archive), ...(proofs && { proofs: URL.createObjectURL(proofs) }) }
+}
+
+/** Adds the seconds that a recount took. */
+async function timed(recounting: Promise<Recounted>): Promise<Recounted & { readonly seconds: number }> {
+  const began = performance.now()
+  const recounted = await recounting
+  return { ...recounted, seconds: (performance.now() - began) / 1000 }
+}
+
+function waited(ms: number): Promise<undefined> {
+  return new Promise((resolve) => setTimeout(() => resolve(undefined), ms))
+}

@@ -1,0 +1,85 @@
+/** The first screen of a recount: where the archive comes from, and how large it is. */
+import { choiceCount, isNumbers } from '../../../../core/election/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { button, element } from '../../parts/element.ts'
+import type { Screen } from '../../parts/frame.ts'
+import { section, type Words, ways } from '../words.ts'
+import type { RecountOptions } from './recount.ts'
+
+/** The heading of a recount. */
+export function titleOf({ texts: { recount } }: Words, record: ElectionRecord | undefined): string {
+  return record === undefined ? recount.title : recount.titleOf(record.draft.name)
+}
+
+/** The files that can come with an archive. */
+export type Beside = Pick<RecountOptions, 'hints' | 'proofs'>
+
+/** What the first screen offers. */
+export interface Start {
+  /** The election. Without it, only a file can be recounted. */
+  readonly record: ElectionRecord | undefined
+  /** Whether the visitor has just stopped a recount. */
+  readonly isStopped: boolean
+  readonly recountHere: () => Promise<void>
+  readonly recountFile: (archive: File, beside: Beside) => Promise<void>
+  readonly save: () => Promise<void>
+}
+
+/** Draws the screen that offers the ways to an archive. */
+export function startScreen(
+  words: Words,
+  { record, isStopped, recountHere, recountFile, save }: Start,
+): Screen {
+  const { texts, format } = words
+  const { recount } = texts
+  /** Takes an archive, and its hints and proofs if they were chosen with it. */
+  const take = (files: FileList | null | undefined): void => {
+    const all = [...(files ?? [])]
+    const hints = all.find(({ name }) => name.endsWith('.hints'))
+    const proofs = all.find(({ name }) => /proofs(\.json)?$/.test(name))
+    const archive = all.find((file) => file !== hints && file !== proofs) ?? all[0]
+    if (archive !== undefined) void recountFile(archive, { hints, proofs })
+  }
+  const choose = (event: Event): void => take((event.target as HTMLInputElement).files)
+  const drop = (event: DragEvent): void => {
+    event.preventDefault()
+    take(event.dataTransfer?.files)
+  }
+  const file = element(
+    'div',
+    { class: 'drop', ondragover: (event) => event.preventDefault(), ondrop: drop },
+    element('label', { class: 'field', for: 'file' }, recount.file),
+    element('input', { type: 'file', id: 'file', multiple: true, onchange: choose }),
+  )
+  return {
+    title: titleOf(words, record),
+    body: [
+      isStopped && element('p', { class: 'panel' }, recount.stopped),
+      element('p', {}, recount.story),
+      record !== undefined &&
+        element(
+          'p',
+          {},
+          recount.size(format.number(record.ballots), record.ballots, format.size(archiveBytes(record))),
+        ),
+      record !== undefined &&
+        element(
+          'p',
+          { class: 'actions' },
+          button(recount.here, recountHere),
+          button(recount.save, save, { class: 'secondary' }),
+        ),
+      section(recount.fileHeading, element('p', {}, recount.fileStory, ' ', recount.proofsStory), file),
+      ways(words, record?.draft.uuid),
+    ],
+  }
+}
+
+/** About the size of an archive. A ballot has two files with their headers, and a length that depends on the answers. */
+function archiveBytes({ draft, ballots }: ElectionRecord): number {
+  const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
+  // Each shuffle and each decryption has a part for each ballot.
+  const ranked = draft.questions.filter(isNumbers).length
+  const trustees = draft.mandatoryTrustees.length + draft.trusteeThreshold
+  return 20_000 + ballots * (2400 + 564 * choices + (300 + 760 * trustees) * ranked)
+}

@@ -1,0 +1,100 @@
+/** What a worker of a recount does. It reads the archive piece by piece, so that memory does not grow with it. */
+import { assert } from '../../../../core/base/index.ts'
+import { loadArithmetic } from '../../../../core/crypto/index.ts'
+import {
+  type Audit,
+  BALLOTS_AT_ONCE,
+  BALLOTS_WITH_HINTS,
+  type BallotsSeen,
+  type BallotWork,
+  type ByteSource,
+  ballotCount,
+  createExaminer,
+  type Hints,
+  MAX_PROOFS_FILE_BYTES,
+  openAudit,
+  readingAhead,
+} from '../../../../core/election/audit/index.ts'
+import type { News, Order, Recounted } from './orders.ts'
+
+/** An archive up to this size is read at once by the first worker, which reads everything several times. */
+const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
+/** What the first worker reads at once of a larger archive. */
+const AHEAD_BYTES: number = 1024 * 1024
+/** What a worker reads at once that only examines ballots: not many more than it gets, because another one gets the next. */
+const BALLOTS_BYTES: number = 256 * 1024
+
+/** Only workers have it: it waits for the bytes instead of returning a promise. */
+declare class FileReaderSync {
+  readAsArrayBuffer(blob: Blob): ArrayBuffer
+}
+
+let audit: Audit | undefined
+let examine: ReturnType<typeof createExaminer> | undefined
+let ballotsAtOnce = BALLOTS_AT_ONCE
+
+// Pages begin without the kernel, which verifies ballots several times as fast.
+await loadArithmetic()
+
+/** Follows one order. */
+export function follow(order: Order): void {
+  if (order.kind === 'open') open(order.archive, order.hints)
+  else if (order.kind === 'help') {
+    const work = { ...order.work, archive: sourceOfBlob(order.archive, BALLOTS_BYTES) }
+    examine = createExaminer(work, undefined, hintsOf(order.hints))
+    tell({ kind: 'ready' })
+  } else if (order.kind === 'examine') tell({ kind: 'seen', seen: examined(order.from, order.to) })
+  else if (order.kind === 'take') for (const seen of order.seen) audit?.take(seen)
+  else tell({ kind: 'report', recounted: recounted(order.proofs) })
+}
+
+/** Notes that ballots with hints are examined in larger groups. */
+function hintsOf(blob: Blob | undefined): Hints | undefined {
+  if (blob === undefined) return undefined
+  ballotsAtOnce = BALLOTS_WITH_HINTS
+  const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
+  return { source: sourceOfBlob(blob, BALLOTS_BYTES), random }
+}
+
+function open(blob: Blob, hints: Blob | undefined): void {
+  const source = sourceOfBlob(blob, blob.size > READ_WHOLE_BYTES ? AHEAD_BYTES : blob.size)
+  let isTold = false
+  const tellWork = (work: BallotWork): void => {
+    const { archive, ...lists } = work
+    tell({ kind: 'work', work: lists, ballots: ballotCount(work) })
+    isTold = true
+  }
+  audit = openAudit(source, { onWork: tellWork })
+  // A file that is no archive has no ballots.
+  if (!isTold) tellWork(audit.work)
+  examine = createExaminer(audit.work, undefined, hintsOf(hints))
+  tell({ kind: 'ready' })
+}
+
+function tell(news: News): void {
+  postMessage(news)
+}
+
+function examined(from: number, to: number): readonly BallotsSeen[] {
+  assert(examine !== undefined, 'a worker gets the archive before ballots')
+  const all: BallotsSeen[] = []
+  for (let next = from; next < to; next += ballotsAtOnce)
+    all.push(examine(next, Math.min(next + ballotsAtOnce, to)))
+  return all
+}
+
+function recounted(proofs: Blob | undefined): Recounted {
+  assert(audit !== undefined, 'the first worker has opened the archive')
+  const { head } = audit
+  // One byte past the limit is enough for the audit to refuse the file.
+  const start = proofs?.slice(0, MAX_PROOFS_FILE_BYTES + 1)
+  const file = start && new Uint8Array(new FileReaderSync().readAsArrayBuffer(start))
+  return { report: audit.report(file), ...(head && { head }) }
+}
+
+function sourceOfBlob(blob: Blob, aheadBytes: number): ByteSource {
+  const reader = new FileReaderSync()
+  const read = (at: number, length: number): Uint8Array =>
+    new Uint8Array(reader.readAsArrayBuffer(blob.slice(at, at + length)))
+  return readingAhead(blob.size, read, aheadBytes)
+}

@@ -1,0 +1,30 @@
+/** Lists an election's translations, so that registrars can read all of them before they sign. */
+import { readDescription } from '../../../client/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { element, inOrder } from '../parts/element.ts'
+import { learned } from '../parts/original.ts'
+import { section, type Words } from './words.ts'
+
+/** Returns each original with its translation, language by language; undefined if the draft certifies none. */
+export function translationsSection(
+  { texts }: Words,
+  { draft, roll }: ElectionRecord,
+): HTMLElement | undefined {
+  if (readDescription(draft.description).file === undefined) return undefined
+  const languages = Object.entries(learned()).map(([language, pairs]) =>
+    element('details', {}, element('summary', {}, language), pairsList(pairs)),
+  )
+  // The note about a missing file is for registrars who have yet to sign.
+  if (languages.length === 0 && roll !== undefined) return undefined
+  const missing = element('p', {}, texts.translationsMissing)
+  return section(texts.translations, ...(languages.length === 0 ? [missing] : languages))
+}
+
+function pairsList(pairs: Readonly<Record<string, string>>): HTMLElement {
+  const attributes = { dir: 'auto', translate: 'no' }
+  const items = Object.entries(pairs).flatMap(([original, translation]) => [
+    element('dt', attributes, inOrder(original)),
+    element('dd', attributes, inOrder(translation)),
+  ])
+  return element('dl', {}, ...items)
+}

@@ -1,0 +1,68 @@
+/** What every screen needs to write in the language of the page, and small parts that several screens have. */
+import type { CustodyWords } from '../../../client/custody/index.ts'
+import { type Child, element } from '../parts/element.ts'
+import type { Language } from '../parts/languages.ts'
+import type { Format } from './format.ts'
+import type { Texts } from './texts/en.ts'
+
+/** The texts and formats of one language. */
+export interface Words {
+  readonly language: Language
+  readonly texts: Texts
+  readonly format: Format
+  /** Says who can decrypt. */
+  readonly custody: CustodyWords
+}
+
+/** A part of a page under a heading. It is left out if it has no content. */
+export function section(heading: string, ...content: readonly Child[]): HTMLElement | undefined {
+  const present = content.filter((child) => child !== undefined && child !== false)
+  return present.length === 0 ? undefined : element('section', {}, element('h2', {}, heading), ...present)
+}
+
+/** A table of names and values. Rows without a value are left out. */
+export function pairs(rows: readonly (readonly [name: string, value: Child])[]): HTMLElement | undefined {
+  const known = rows.filter(([, value]) => value !== undefined && value !== false)
+  if (known.length === 0) return undefined
+  const cells = known.map(([name, value]) =>
+    element('tr', {}, element('th', { scope: 'row' }, name), element('td', {}, value)),
+  )
+  return element('table', { class: 'pairs' }, element('tbody', {}, ...cells))
+}
+
+/** A table with a heading for each column. The first cell of each row is its heading. */
+export function table(heads: readonly string[], rows: readonly (readonly Child[])[]): HTMLElement {
+  return element(
+    'table',
+    {},
+    element('thead', {}, element('tr', {}, ...heads.map((head) => element('th', { scope: 'col' }, head)))),
+    element(
+      'tbody',
+      {},
+      ...rows.map(([first, ...others]) =>
+        element(
+          'tr',
+          {},
+          element('th', { scope: 'row' }, first),
+          ...others.map((cell) => element('td', {}, cell)),
+        ),
+      ),
+    ),
+  )
+}
+
+/** The address of the voters' page in the current language. It opens the start of an election if its id is given. */
+export function votingAddress(election?: string): string {
+  return `./${location.search}${election === undefined ? '' : `#${election}`}`
+}
+
+/** The links at the end of each screen. `election` is the one that the screen is about. */
+export function ways({ texts }: Words, election?: string): HTMLElement {
+  const link = (href: string, text: string): HTMLElement => element('a', { href }, text)
+  return element(
+    'nav',
+    { class: 'actions', 'aria-label': texts.ways },
+    link('#', texts.toAll),
+    link(votingAddress(election), texts.toVoting),
+  )
+}

@@ -1,0 +1,95 @@
+/**
+ * The voters' page for drafts, which the clerk's desk serves: the screens, texts and steps of `apps/pages/vote/`, with a stand-in for the client. In a window it is the trial
+ * run. In a frame beside the form of a draft it is the preview, which follows what the clerk writes.
+ */
+import { createFrame } from '../parts/frame.ts'
+import { PageError } from '../parts/problem.ts'
+import { commonTexts, openTranslation } from '../parts/translation.ts'
+import { createVisit, readElection } from '../vote/flow.ts'
+import { openOwnBallots } from '../vote/receipts.ts'
+import { TEXTS, type Texts } from '../vote/texts/en.ts'
+import { OTHERS } from '../vote/texts/others.ts'
+import type { PreviewNews, TrialFile } from './file.ts'
+import { trialKeys } from './key.ts'
+import { createTrialVoter } from './voter.ts'
+
+const isPreview = window.parent !== window
+const readDrafts = async (): Promise<TrialFile> => {
+  const response = await fetch(`drafts.json${location.search}`).catch(() => undefined)
+  if (response?.ok !== true) throw new PageError('no-peer', 'the desk does not answer; start it again')
+  return response.json()
+}
+
+/** A voter's page moves the focus to each new screen. The preview must not take it out of the form. */
+function leaveFocusToForm(): void {
+  const { focus } = HTMLElement.prototype
+  HTMLElement.prototype.focus = function (options) {
+    if (document.hasFocus()) focus.call(this, options)
+  }
+}
+if (isPreview) leaveFocusToForm()
+
+let file = await readDrafts().catch(() => undefined)
+const drafts = (): TrialFile => file ?? { elections: [], code: '' }
+const translation = await openTranslation<Texts>(TEXTS, OTHERS)
+const { language, texts } = translation
+const ownBallots = isPreview
+  ? openOwnBallots(() => {
+      throw new Error('a preview stores nothing')
+    })
+  : openOwnBallots()
+const voter = createTrialVoter(drafts, ownBallots)
+const enrolments = trialKeys(drafts, translation.add)
+const visit = createVisit({
+  ...{ language, texts, ownBallots, enrolments },
+  common: () => commonTexts(language()),
+  addTexts: translation.add,
+  frame: createFrame(drafts(), language, translation.choose),
+  voter: async () => {
+    file ??= await readDrafts()
+    return voter
+  },
+})
+
+/** Opens the link of the specimen letter. Each time, the trial begins anew. */
+async function follow(): Promise<void> {
+  const [, election, code = ''] = /^#([^/]*)\/?(.*)$/.exec(location.hash) ?? []
+  history.replaceState(null, '', location.pathname + location.search)
+  visit.memory.typed = code
+  visit.memory.isFromLink = code !== ''
+  if (election !== undefined) ownBallots.remove(election)
+  await visit.begin(election)
+}
+
+/** Shows the draft as it is now, on the same screen or at the question that the clerk is writing. */
+async function update({ place }: PreviewNews): Promise<void> {
+  const before = JSON.stringify(drafts())
+  file = await readDrafts()
+  const isChanged = JSON.stringify(file) !== before
+  const { memory, election, step } = visit
+  if (election === undefined || (!isChanged && place === undefined)) return
+  visit.election = await readElection(visit, voter, election.uuid)
+  visit.enrolment = await enrolments.open(visit.election)
+  // The choices were made for other answers.
+  if (isChanged) Object.assign(memory, { choices: [], prepared: undefined })
+  if (place === undefined) return visit.replace(step)
+  memory.isAdmitted = true
+  visit.replace(place < 0 ? { name: 'start' } : { name: 'question', place })
+}
+
+if (isPreview) {
+  Object.assign(visit.memory, { typed: drafts().code, isFromLink: true })
+  await visit.begin(new URLSearchParams(location.search).get('election') ?? undefined)
+  let turn = Promise.resolve()
+  addEventListener('message', ({ origin, data }: MessageEvent<PreviewNews>) => {
+    // A desk that does not answer says so at the form.
+    if (origin === location.origin) turn = turn.then(() => update(data)).catch(() => undefined)
+  })
+  window.parent.postMessage('ready', location.origin)
+} else {
+  addEventListener('hashchange', () => {
+    if (location.hash !== '') void follow()
+  })
+  if (location.hash === '') await visit.restore()
+  else await follow()
+}

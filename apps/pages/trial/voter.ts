@@ -1,0 +1,101 @@
+/**
+ * Stands in for the client while people try a draft. It has the answers that the network would give, and asks nobody. It encrypts nothing either, so there is no ballot
+ * that could be sent.
+ */
+import type { CastOptions, Election, PreparedBallot, Standing } from '../../../client/pages.ts'
+import { PageError } from '../parts/problem.ts'
+import type { OwnBallots } from '../vote/receipts.ts'
+import type { VotersClient } from '../vote/visit.ts'
+import type { TrialFile, TrialQuestion } from './file.ts'
+
+/** A ballot needs some seconds. Two of these waits show people the screen that asks them to stay. */
+const STEP_MS = 900
+/** What a certified answer says of its block. */
+const HEAD = { height: 1 } as const
+/** Trackers and commitments have 43 letters and digits. */
+const TRACKER_LENGTH = 43
+
+/** Creates the stand-in. `file` returns the drafts as they are now. */
+export function createTrialVoter(file: () => TrialFile, own: OwnBallots): VotersClient {
+  const election = async (uuid: string): Promise<Election> => {
+    const draft = file().elections.find((one) => one.uuid === uuid)
+    if (draft === undefined) throw new PageError('unknown-election', 'this desk has no such draft')
+    const counts = { voters: 1, voted: 0, ballots: 0, struckOff: 0 }
+    return { ...draft, ...counts, ...HEAD, time: Date.now(), phase: 'open' }
+  }
+  const find: VotersClient['find'] = async (ballot) => standingOf(own, ballot)
+  return {
+    election,
+    find,
+    // A trial has one voting code.
+    ownerOf: () => 'trial',
+    methodOf: (question: TrialQuestion) => question.method,
+    elections: async () => file().elections.map(({ uuid, name }) => ({ uuid, name, phase: 'open' })),
+    ballotOf: async ({ election: uuid, credential }) => {
+      const tracker = own.of(uuid)?.arrived?.tracker
+      const isOnRoll = plain(credential) === plain(file().code)
+      const about = { election: uuid, phase: 'open', isStruckOff: false, isOnRoll } as const
+      return { ...about, ...HEAD, time: Date.now(), ...(tracker !== undefined && { tracker }) }
+    },
+    prepare: async ({ election: uuid }) => preparedBallot(uuid),
+    resume: async () => undefined,
+    verify: (receipt) => {
+      const { election: uuid, tracker, time } = parsed(receipt)
+      return { ...HEAD, election: uuid, tracker, time, counts: true }
+    },
+    check: async (receipt) => find(parsed(receipt)),
+  }
+}
+
+/** Letters and digits of a code, as people type it. */
+function plain(code: string): string {
+  return code.replaceAll('O', 'o').replace(/[^1-9A-Za-z]/g, '')
+}
+
+function standingOf(
+  own: OwnBallots,
+  { election, tracker }: { readonly election: string; readonly tracker: string },
+): Standing {
+  const isOwn = own.of(election)?.arrived?.tracker === tracker
+  const about = { election, tracker, phase: 'open', isStruckOff: false } as const
+  return { ...about, ...HEAD, time: Date.now(), isOnBoard: isOwn, counts: isOwn }
+}
+
+function preparedBallot(election: string): PreparedBallot {
+  const tracker = randomText()
+  const wait = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, STEP_MS))
+  return {
+    commitment: randomText(),
+    challenge: () => JSON.stringify({ trial: true, election }),
+    cast: async (_timeoutMs?: number, { onProgress }: CastOptions = {}) => {
+      onProgress?.({ step: 'sent', attempt: 1, tracker })
+      await wait()
+      onProgress?.({ step: 'accepted', peer: 'trial', peers: 1 })
+      await wait()
+      const receipt = JSON.stringify({ trial: true, election, tracker, time: Date.now() })
+      return { ...HEAD, tracker, receipt }
+    },
+  }
+}
+
+/** A tracker that nobody takes for a real one. */
+function randomText(): string {
+  const digits = [...crypto.getRandomValues(new Uint8Array(TRACKER_LENGTH))].map((byte) => byte % 10)
+  return `TRIAL${digits.join('')}`.slice(0, TRACKER_LENGTH)
+}
+
+interface TrialReceipt {
+  readonly election: string
+  readonly tracker: string
+  readonly time: number
+}
+
+function parsed(receipt: string): TrialReceipt {
+  try {
+    const { trial, ...content } = JSON.parse(receipt) as TrialReceipt & { readonly trial?: unknown }
+    if (trial === true) return content
+  } catch {
+    // It is no receipt at all.
+  }
+  throw new PageError('receipt-malformed', 'this is not the receipt of a trial')
+}

@@ -1,0 +1,122 @@
+/**
+ * Casts the ballot of a visit, from one press of the button to one of three ends: it has arrived, it was refused, or nobody knows yet. The client keeps the signed
+ * ballot until it is final, so a further attempt sends the same one.
+ */
+import type { CastProgress, PreparedBallot, PsephosErrorCode } from '../../../client/pages.ts'
+import { codeOf } from '../parts/problem.ts'
+import { NO_CHOICE, numbersOf } from './choices.ts'
+import type { Arrival, OwnBallot } from './receipts.ts'
+import { type Casting, electionOf, emptyMemory, type Memory, type Visit } from './visit.ts'
+
+/** How long the page stays silent while it waits. */
+const NEWS_EVERY_MS = 10_000
+
+/** Errors after which the ballot cannot arrive any more. After all others it may. */
+const REFUSALS: ReadonlySet<PsephosErrorCode | undefined> = new Set([
+  ...(['refused', 'not-open', 'unknown-credential', 'struck-off', 'answers-invalid'] as const),
+  'earlier-not-final',
+])
+
+/** Encrypts the choices for the check screen. They are encrypted once, until a choice changes. */
+export function prepared(visit: Visit): Promise<PreparedBallot> {
+  const { memory } = visit
+  const { uuid, questions } = electionOf(visit)
+  const answers = questions.map((question, place) => {
+    const choice = memory.choices[place] ?? NO_CHOICE
+    return visit.kinds?.of(question)?.numbers(question, choice) ?? numbersOf(question, choice)
+  })
+  memory.prepared ??= visit
+    .voter()
+    .then((voter) => voter.prepare({ election: uuid, credential: memory.typed, answers }))
+  return memory.prepared
+}
+
+/** Whose ballot is on its way. The next voter can open a link before it arrives. */
+interface Caster extends Pick<OwnBallot, 'election' | 'owner'> {
+  readonly memory: Memory
+}
+
+/** Casts the ballot that is on the check screen, or continues after an attempt without an answer. */
+export async function castNow(visit: Visit): Promise<void> {
+  const { memory } = visit
+  if (memory.casting?.kind === 'under-way') return
+  const caster: Caster = { election: electionOf(visit).uuid, owner: visit.owner, memory }
+  memory.casting = { kind: 'under-way', step: 'encrypting' }
+  if (visit.step.name === 'casting') visit.replace({ name: 'casting' })
+  else visit.go({ name: 'casting' })
+  const timer = setInterval(
+    () => tell(visit, caster, navigator.onLine ? 'waiting' : 'offline'),
+    NEWS_EVERY_MS,
+  )
+  const onProgress = (progress: CastProgress): void => {
+    if (progress.step === 'sent') {
+      memory.sent = progress.tracker
+      keepSent(visit, caster, progress.tracker)
+    }
+    const step = STEPS[progress.step]
+    if (step !== undefined) tell(visit, caster, step)
+  }
+  try {
+    // Without a connection, the check screen could not prepare the ballot.
+    const ballot = await prepared(visit).catch((error: unknown) => {
+      memory.prepared = undefined
+      if (visit.memory !== memory) throw error
+      return prepared(visit)
+    })
+    const { tracker, receipt } = await ballot.cast(undefined, { onProgress })
+    const { time, counts } = (await visit.voter()).verify(receipt)
+    arrived(visit, caster, { tracker, receipt, time }, counts)
+  } catch (error) {
+    await failed(visit, caster, error)
+  } finally {
+    clearInterval(timer)
+  }
+}
+
+const STEPS: Readonly<Partial<Record<CastProgress['step'], CastingStep>>> = {
+  sent: 'sent',
+  accepted: 'accepted',
+  earlier: 'earlier',
+}
+
+type CastingStep = Extract<Casting, { readonly kind: 'under-way' }>['step']
+
+/** Says how far the ballot has come, on the screen and for those who listen. */
+function tell(visit: Visit, { memory }: Caster, step: CastingStep): void {
+  if (visit.memory !== memory) return
+  memory.casting = { kind: 'under-way', step }
+  const text = visit.texts().steps[step]
+  const line = document.getElementById('progress')
+  if (line !== null) line.textContent = text
+  visit.frame.say(text)
+}
+
+function keepSent({ ownBallots }: Visit, { election, owner }: Caster, sent: string | undefined): void {
+  ownBallots.keep({ ...ownBallots.of(election, owner), election, owner, sent })
+}
+
+/** Keeps the receipt, and forgets the code and the choices. */
+function arrived(visit: Visit, { election, owner, memory }: Caster, arrival: Arrival, counts: boolean): void {
+  visit.ownBallots.keep({ election, owner, arrived: arrival })
+  if (visit.memory !== memory && visit.owner !== owner) return
+  visit.memory = { ...emptyMemory(), hasJustArrived: counts }
+  visit.replace({ name: 'done' })
+}
+
+async function failed(visit: Visit, caster: Caster, error: unknown): Promise<void> {
+  const { election, memory } = caster
+  const tracker = memory.sent
+  const isRefused = tracker === undefined || REFUSALS.has(codeOf(error))
+  if (isRefused && tracker !== undefined) {
+    // An earlier attempt may have succeeded.
+    const found = await visit
+      .voter()
+      .then((voter) => voter.find({ election, tracker }))
+      .catch(() => undefined)
+    if (found?.counts) return arrived(visit, caster, { tracker, time: found.time }, true)
+    keepSent(visit, caster, undefined)
+  }
+  if (visit.memory !== memory) return
+  memory.casting = { kind: isRefused ? 'refused' : 'unknown', error }
+  visit.replace({ name: 'casting' })
+}

@@ -1,0 +1,20 @@
+/** Draws who can decrypt, for voters: dangers in the open, and the rest behind a question. Loaded on demand. */
+import { CUSTODY_TEXTS, custodyLines } from '../../../client/custody/index.ts'
+import type { Custody } from '../../../client/pages.ts'
+import { CUSTODY_OTHERS, custodyWords } from '../parts/custody/languages.ts'
+import { type Child, element } from '../parts/element.ts'
+import type { Visit } from './visit.ts'
+
+/** Loads the texts, and returns what draws them in the current language. */
+export async function prepareCustody(visit: Visit, custody: Custody): Promise<() => readonly Child[]> {
+  const texts = await visit.addTexts(CUSTODY_TEXTS, CUSTODY_OTHERS)
+  return () => {
+    const { dangers, facts } = custodyLines(custody, custodyWords(visit.language(), texts()))
+    const paragraphs = (lines: readonly string[]): readonly Child[] =>
+      lines.map((line) => element('p', {}, line))
+    return [
+      dangers.length > 0 && element('div', { class: 'panel' }, ...paragraphs(dangers)),
+      element('details', {}, element('summary', {}, texts().title), ...paragraphs(facts)),
+    ]
+  }
+}

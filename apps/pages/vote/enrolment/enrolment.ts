@@ -1,0 +1,152 @@
+/**
+ * The part of the page for elections whose voters get a key: by a log-in, or for a letter in an exchange. The page loads it only if its site names enrolment desks, if
+ * the election has an exchange, or if this device has a key for it (`needed.ts`). Voters then vote with the key as others do with the code of their letter.
+ */
+import type { Election } from '../../../../client/pages.ts'
+import type { Visit } from '../visit.ts'
+import { type Key, type Keys, openKeys } from './keys.ts'
+import { lookAtLetters, statusOf } from './letters.ts'
+import { askDesks, handIn, readArrival, sentKeys } from './log-in.ts'
+import type { Enrolment } from './part.ts'
+import { keyScreen } from './screens/key.ts'
+import { letterScreen } from './screens/letter.ts'
+import { logInScreen } from './screens/log-in.ts'
+import { paperScreen } from './screens/paper.ts'
+import { endOf, startOf } from './screens/start.ts'
+import { votingOf } from './screens/voting.ts'
+import { type Arrival, clientOf, isEnrolled, keyOf, news, type State } from './state.ts'
+import { TEXTS } from './texts/en.ts'
+import { OTHERS } from './texts/others.ts'
+
+let arrival: Arrival | undefined
+
+/** Takes what the address says after a log-in. Returns the election that it is about. */
+export function takeLogIn(hash: string): string | undefined {
+  const found = readArrival(hash, openKeys())
+  arrival = found.arrival
+  return found.election
+}
+
+/** What the page knows before it loads this part. */
+export interface Surroundings {
+  /** Web addresses of the enrolment desks that the site names. */
+  readonly addresses: readonly string[]
+  /** Whether voters with letters get keys in an exchange. */
+  readonly hasExchange: boolean
+  /** The exchange that the voter's letter names. */
+  readonly exchange?: string | undefined
+}
+
+/** Opens this part for an election. What desks and network answer comes later, and draws the start again. */
+export async function openEnrolment(
+  visit: Visit,
+  election: Election,
+  surroundings: Surroundings,
+): Promise<Enrolment> {
+  const keys: Keys = openKeys()
+  const texts = await visit.addTexts(TEXTS, OTHERS)
+  const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms))
+  const state: State = {
+    ...surroundings,
+    visit,
+    election,
+    keys,
+    texts,
+    pause,
+    desks: { kind: 'none' },
+    arrival,
+  }
+  // The code of such a letter cannot vote.
+  if (state.exchange !== undefined && election.phase !== 'draft')
+    Object.assign(visit.memory, { typed: '', isFromLink: false })
+  arrival = undefined
+  if (state.arrival === undefined) void look(state)
+  return {
+    start: () => startOf(state),
+    end: () => endOf(state),
+    voting: () => votingOf(state),
+    has: (view) => {
+      if (view === 'letter') return state.letters?.kind === 'open'
+      return state.arrival !== undefined || (view !== 'log-in' && isEnrolled(keyOf(state)))
+    },
+    draw: (view) => {
+      const key = keyOf(state)
+      if (state.arrival !== undefined) return logInScreen(state, state.arrival)
+      if (view === 'letter') return letterScreen(state)
+      if (view === 'log-in' || !isEnrolled(key)) return undefined
+      return view === 'key' ? keyScreen(state, key) : paperScreen(state, key)
+    },
+    continue: () => {
+      if (state.arrival === undefined) return false
+      if (state.arrival.kind === 'under-way') void handIn(state, state.arrival)
+      else visit.replace({ name: 'enrolment', view: 'log-in' })
+      return true
+    },
+  }
+}
+
+/** Finds out how the voter stands. */
+async function look(state: State): Promise<void> {
+  const { election, addresses } = state
+  const isEarly = election.phase === 'draft'
+  if (!isEarly) await findUnconfirmed(state)
+  const key = keyOf(state)
+  if (isEarly && state.hasExchange) void lookAtLetters(state)
+  if (isEnrolled(key) && isEarly) state.isVoid = await isVoid(state, key.entry).catch(() => false)
+  if (isEnrolled(key) && !isEarly) return lookUp(state, key)
+  const canEnrol = !isEnrolled(key) || state.isVoid === true
+  if (addresses.length > 0 && canEnrol && (isEarly || election.phase === 'frozen')) return askDesks(state)
+  news(state)
+}
+
+/**
+ * Takes up the latest key if it is on the roll, although it has too few receipts. If it is not, looks for an earlier
+ * key that is. On a shared device that can be another person's, so only the voter can take it up.
+ */
+export async function findUnconfirmed(state: State): Promise<void> {
+  const key = keyOf(state)
+  if (key === undefined) return
+  const earlier = earlierKeys(key)
+  if (isEnrolled(key) && earlier.length === 0) return
+  const isOnRoll = async (one: Key): Promise<boolean | undefined> =>
+    (await statusOf(state, one).catch(() => undefined))?.isOnRoll
+  const isLatestOnRoll = key.isSpent === false ? false : await isOnRoll(key)
+  if (isLatestOnRoll === undefined) return
+  if (isLatestOnRoll) {
+    const own = key.unconfirmed?.find(({ code }) => code === key.code)
+    const isFound = key.receipts.length === 0
+    return void state.keys.keep({ ...key, ...own, unconfirmed: undefined, isFound })
+  }
+  for (const one of earlier)
+    if (await isOnRoll(one)) {
+      state.earlierKey = one
+      return
+    }
+}
+
+/** The other keys that this browser has sent, the newest first, as they are stored if the voter takes one up. */
+function earlierKeys(key: Key): readonly Key[] {
+  const letters = (key.letter?.earlier ?? []).map((code) => ({ code }))
+  return [...sentKeys(key), ...letters]
+    .filter(({ code }) => code !== key.code)
+    .map((one) => ({ ...key, ...one, unconfirmed: undefined, isSpent: true, isFound: true }))
+}
+
+/** Asks the network whether the key is on the roll. */
+async function lookUp(state: State, key: Key): Promise<void> {
+  try {
+    state.status = await statusOf(state, key)
+  } catch (error) {
+    state.failure = error
+  }
+  news(state)
+}
+
+/** Whether each exchange to which the entry was handed in is abandoned, so that no key comes out of it. */
+async function isVoid({ visit, election }: State, entry: string): Promise<boolean> {
+  const { tickets } = JSON.parse(entry) as { readonly tickets: readonly { readonly election: string }[] }
+  const exchanges = tickets.map((ticket) => ticket.election).filter((uuid) => uuid !== election.uuid)
+  const client = await clientOf(visit)
+  const phases = await Promise.all(exchanges.map(async (uuid) => (await client.election(uuid)).phase))
+  return phases.length > 0 && phases.every((phase) => phase === 'abandoned')
+}

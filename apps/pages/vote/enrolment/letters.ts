@@ -1,0 +1,101 @@
+/**
+ * Letters of an exchange. Such a letter cannot vote. The page makes a key, stores it, and exchanges the letter for it, so that not even those who printed the letter
+ * learn who votes.
+ */
+import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
+import { codeOf, PageError } from '../../parts/problem.ts'
+import type { Key } from './keys.ts'
+import { clientOf, keyOf, type Letters, news, type State } from './state.ts'
+
+/** Finds out whether letters can be exchanged now, and draws the start again. */
+export async function lookAtLetters(state: State): Promise<void> {
+  state.letters = { kind: 'asking' }
+  state.letters = await readLetters(state).catch((error: unknown) => ({ kind: 'unknown', error }) as const)
+  news(state)
+}
+
+async function readLetters({ visit, election, exchange }: State): Promise<Letters | undefined> {
+  const client = await clientOf(visit)
+  return lettersIn(await client.exchanges(election.uuid), exchange)
+}
+
+type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>
+
+/**
+ * Returns how letters stand, or undefined if the election has no exchange. They count as open or early if they
+ * are so for any group. Anybody can make a link, so the exchange `named` in it is only tried first.
+ */
+export function lettersIn(exchanges: readonly Exchange[], named?: string): Letters | undefined {
+  if (exchanges.length === 0) return undefined
+  const all = [...exchanges].sort((a, b) => a.opensAt - b.opensAt)
+  const firsts = all.filter(({ opensAt }) => opensAt === all[0]!.opensAt)
+  // Those in reserve open later, and take the letters of an abandoned one.
+  const possible = firsts.some(({ phase }) => phase === 'abandoned') ? all : firsts
+  const held = possible.filter(({ phase }) => phase !== 'abandoned')
+  const current =
+    held.find((one) => kindOf(one) === 'open') ?? held.find((one) => kindOf(one) === 'early') ?? held[0]
+  if (current === undefined) return { kind: 'void' }
+  const uuids = firsts.map(({ uuid }) => uuid).sort((a, b) => Number(b === named) - Number(a === named))
+  return { kind: kindOf(current), opensAt: current.opensAt, closesAt: current.closesAt, exchanges: uuids }
+}
+
+function kindOf({ phase }: Exchange): 'early' | 'open' | 'over' {
+  if (phase === 'open') return 'open'
+  return phase === 'draft' || phase === 'frozen' ? 'early' : 'over'
+}
+
+/** Finds the exchange to which the code of a letter belongs, and makes a key. Nothing is handed in yet. */
+export async function prepareLetter(state: State, code: string): Promise<PreparedExchange> {
+  const { visit, letters } = state
+  const client = await clientOf(visit)
+  const failures: unknown[] = []
+  for (const election of letters !== undefined && 'exchanges' in letters ? letters.exchanges : [])
+    try {
+      return await client.prepareExchange({ election, credential: code })
+    } catch (error) {
+      failures.push(error)
+    }
+  // The exchanges of other groups do not know the code, or are not open. That must not hide another reason.
+  throw (
+    failures.find((error) => !['unknown-credential', 'not-open'].includes(codeOf(error) ?? '')) ??
+    failures.find((error) => codeOf(error) === 'not-open') ??
+    failures[0] ??
+    new PageError('not-open', 'there is no exchange for letters')
+  )
+}
+
+/** Returns when the letters of an abandoned exchange can be exchanged, if that is still to come. */
+export function reserveOpening(exchanges: readonly Exchange[]): number | undefined {
+  const times = (phase: Exchange['phase']): readonly number[] =>
+    exchanges.filter((one) => one.phase === phase).map(({ opensAt }) => opensAt)
+  const first = Math.min(...times('abandoned'))
+  const passed = Math.max(first, ...times('open'))
+  return exchanges.find((one) => kindOf(one) === 'early' && one.opensAt > passed)?.opensAt
+}
+
+/** Stores the key, then hands it in. If that fails, it can be repeated with the same key. */
+export async function exchangeLetter(state: State, prepared: PreparedExchange): Promise<void> {
+  const { keys, election } = state
+  const { exchange, closesAt, wasExchanged, credential: code } = prepared
+  const stored = keyOf(state)
+  const earlier =
+    stored?.letter === undefined ? [] : [stored.code, ...stored.letter.earlier].filter((one) => one !== code)
+  const letter = { exchange, closesAt, wasExchanged, earlier }
+  const key: Key = {
+    ...{ election: election.uuid, code, hidesWhoVotes: true, desks: [], receipts: [], letter },
+    // No log-in belongs to it.
+    ...{ nonce: `letter ${exchange}`, entry: JSON.stringify({ tickets: [{ election: exchange }] }) },
+  }
+  if (!keys.keep(key)) throw new PageError('store-failed', 'the browser stores nothing')
+  const { receipt } = await prepared.cast()
+  keys.keep({ ...key, letter: { ...letter, receipt } })
+  state.isVoid = false
+}
+
+/** Asks the network about a key. */
+export async function statusOf(
+  { visit, election }: Pick<State, 'visit' | 'election'>,
+  { code }: Key,
+): Promise<VoterStatus> {
+  return (await visit.voter()).ballotOf({ election: election.uuid, credential: code })
+}

@@ -1,0 +1,121 @@
+/** What the part for voters who log in knows while the page is open, and the parts of the page that it uses. */
+import type {
+  DeskFailure,
+  DeskNotice,
+  Election,
+  HandedIn,
+  PreparedLogIn,
+  VoterStatus,
+} from '../../../../client/pages.ts'
+import type { NetworkClient } from '../network.ts'
+import type { Visit } from '../visit.ts'
+import type { Key, Keys } from './keys.ts'
+import type { Texts } from './texts/en.ts'
+
+/** Whether voters can enrol now, as far as the page knows. */
+export type Desks =
+  | { readonly kind: 'asking' | 'away' }
+  /** No desk is for this election, so its voters have letters. */
+  | { readonly kind: 'none' }
+  /** The voter logs in at `address`. The entry goes to `all`. */
+  | {
+      readonly kind: 'there'
+      readonly address: string
+      readonly notice: DeskNotice
+      readonly all: readonly string[]
+    }
+
+/** Whether letters can be exchanged for keys now. */
+export type Letters =
+  | { readonly kind: 'asking' }
+  | { readonly kind: 'unknown'; readonly error: unknown }
+  /** Every exchange was abandoned. */
+  | { readonly kind: 'void' }
+  | {
+      readonly kind: 'early' | 'open' | 'over'
+      readonly opensAt: number
+      readonly closesAt: number
+      /** The exchanges to which a letter can belong. */
+      readonly exchanges: readonly string[]
+    }
+
+/** What a voter brings back from a log-in. Older desks send the token itself. */
+export type LogIn = { readonly token: string } | { readonly reference: string }
+
+/** A log-in from which the voter has come back. */
+export type Arrival =
+  | ({ readonly kind: 'under-way' } & LogIn)
+  /** `token` is there as long as the entry can be handed in again without a further log-in. */
+  | {
+      readonly kind: 'refused'
+      readonly code: DeskFailure['code'] | 'lost' | 'unconfirmed'
+      readonly message: string
+      readonly token?: string | undefined
+    }
+
+/** The state of one election's enrolment. */
+export interface State {
+  readonly visit: Visit
+  readonly election: Election
+  readonly keys: Keys
+  readonly texts: () => Texts
+  /** Web addresses of the enrolment desks that the site names. */
+  readonly addresses: readonly string[]
+  desks: Desks
+  /** A new key, which is stored when the voter goes to log in. */
+  prepared?: PreparedLogIn | undefined
+  /** Why no key could be made. */
+  failure?: unknown
+  arrival?: Arrival | undefined
+  /** The log-in with which this page has sent an entry. Only this one can send it again. */
+  sent?: { readonly nonce: string; readonly token: string }
+  /** Waits for some milliseconds. */
+  readonly pause: (ms: number) => Promise<void>
+  /** What the network says of the key on this device. */
+  status?: VoterStatus | undefined
+  /** An earlier key of this browser that is on the roll, while the latest one is not. */
+  earlierKey?: Key
+  /** Whether voters with letters get keys in an exchange. */
+  readonly hasExchange: boolean
+  /** The exchange that the voter's letter names. */
+  readonly exchange?: string | undefined
+  /** What the network says of the exchanges, as long as letters can matter. */
+  letters?: Letters | undefined
+  /** The polling station as typed. */
+  station?: string
+  /** Whether every exchange to which the key was handed in was abandoned. */
+  isVoid?: boolean
+  /** Whether the page has just enrolled the key. Otherwise the key can be that of another person. */
+  hasJustEnrolled?: boolean
+  /** In whose name the desks have stored the key with this nonce. It is never stored: others may use the device. */
+  named?: { readonly nonce: string; readonly person: HandedIn['enrolledAs'] }
+}
+
+/** The key on this device for the election. */
+export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key | undefined {
+  return keys.of(election.uuid)
+}
+
+/** The key that can still be sent after the log-in for which it was made, or with which the voter can vote. */
+export function usableKey(state: State): Key | undefined {
+  const key = keyOf(state)
+  // A desk that has seen the entry could hand it in ahead of the voter, and then replace it (`apps/enrolment/book.ts`).
+  const isSpent = (key?.isSpent ?? key?.contested !== undefined) && key?.receipts.length === 0
+  return state.isVoid === true || isSpent ? undefined : key
+}
+
+/** Whether most enrolment desks have the key's entry, the roll has the key, or an exchange may have it. */
+export function isEnrolled(key: Key | undefined): key is Key {
+  return key !== undefined && (key.receipts.length > 0 || key.isFound === true || key.letter !== undefined)
+}
+
+/** The client with all that a log-in needs. */
+export async function clientOf(visit: Visit): Promise<NetworkClient> {
+  return (await visit.voter()) as NetworkClient
+}
+
+/** Draws the start of the election again if the voter is still there. */
+export function news({ visit, election }: State): void {
+  if (visit.isBegun && visit.step.name === 'start' && visit.election?.uuid === election.uuid)
+    visit.frame.redraw()
+}

@@ -1,0 +1,248 @@
+/**
+ * The way through the page: which screen comes when, and the browser's history. The page adds to it the names of
+ * screens, the id of the election and a hash of the voting code, never a choice or the code. A screen whose choices are
+ * gone, as after a reload, is replaced by the first one that is possible.
+ */
+import type { Election } from '../../../client/pages.ts'
+import type { Screen } from '../parts/frame.ts'
+import { laterPart } from '../parts/opening.ts'
+import { codeOf } from '../parts/problem.ts'
+import { castNow } from './casting.ts'
+import { excessOf, NO_CHOICE } from './choices.ts'
+import { UNKNOWN_OWNER } from './receipts.ts'
+import { castingScreen, lookingScreen } from './screens/casting.ts'
+import { checkScreen } from './screens/check.ts'
+import { codeScreen, standingScreen } from './screens/code.ts'
+import { doneScreen } from './screens/done.ts'
+import { questionScreen } from './screens/question.ts'
+import { receiptScreen } from './screens/receipt.ts'
+import { failureScreen, listScreen, openingScreen, startScreen } from './screens/start.ts'
+import { emptyMemory, ownBallot, type Step, type Visit, type VotersClient, type Wanted } from './visit.ts'
+
+/** What the history remembers of a screen. */
+interface Entry {
+  readonly step: Step
+  readonly election?: string | undefined
+  readonly owner?: string | undefined
+}
+
+/** What a visit needs from the page. */
+export type Surroundings = Pick<
+  Visit,
+  'language' | 'texts' | 'common' | 'addTexts' | 'frame' | 'ownBallots' | 'voter' | 'enrolments'
+>
+
+/** A ballot that has reached the network is final within a few seconds. */
+const LOOKS_MAX = 5
+/** The voter waits for this, so it is shorter than casting may take. */
+const RESUME_MS = 20_000
+const LOOK_AGAIN_MS = 1000
+
+const START: Step = { name: 'start' }
+/** On these screens, the voter had not cast the ballot yet. */
+const BEFORE_CASTING: ReadonlySet<Step['name']> = new Set(['question', 'check', 'casting'])
+
+/** Creates a visit, and follows the browser's Back and Forward buttons. */
+export function createVisit(surroundings: Surroundings): Visit {
+  const { frame } = surroundings
+  const entryOf = (step: Step): Entry => ({ step, election: visit.election?.uuid, owner: visit.owner })
+  const show = (wanted: Step): void => {
+    const step = possible(visit, wanted)
+    visit.step = step
+    if (step !== wanted) history.replaceState(entryOf(step), '')
+    frame.show(() => draw(visit, step))
+  }
+  const visit: Visit = {
+    ...surroundings,
+    step: START,
+    isBegun: false,
+    elections: [],
+    memory: emptyMemory(),
+    go: (step) => {
+      history.pushState(entryOf(step), '')
+      show(step)
+    },
+    replace: (step) => {
+      history.replaceState(entryOf(step), '')
+      show(step)
+    },
+    begin: (election) => begin(visit, election),
+    restore: async () => {
+      const { step = START, election, owner } = (history.state ?? {}) as Partial<Entry>
+      // Only after a reload: Back must not lead to the receipt of the voter before.
+      if (!visit.isBegun) visit.owner ??= owner
+      if (election === visit.election?.uuid && visit.isBegun) show(step)
+      else await begin(visit, election, step)
+    },
+  }
+  addEventListener('popstate', () => {
+    // The ballot is on its way, whatever the screen shows.
+    if (visit.memory.casting?.kind === 'under-way') visit.go({ name: 'casting' })
+    else void visit.restore()
+  })
+  addEventListener('online', () => {
+    if (visit.memory.casting?.kind === 'unknown') void castNow(visit)
+  })
+  // Another tab has cast a ballot, or removed the receipt.
+  addEventListener('storage', () => {
+    if (visit.isBegun && visit.step.name === 'start') frame.redraw()
+  })
+  return visit
+}
+
+/** Reads an election, or the one that is open, and shows its start or the wanted step. */
+async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise<void> {
+  const { frame, memory } = visit
+  visit.memory = { ...emptyMemory(), typed: memory.typed, isFromLink: memory.isFromLink }
+  visit.election = undefined
+  visit.enrolment = undefined
+  visit.isBegun = false
+  const opening: Step = { name: 'start' }
+  visit.step = opening
+  frame.show(() => openingScreen(visit))
+  try {
+    const voter = await visit.voter()
+    const named = typeof wanted === 'function' ? await wanted() : wanted
+    if (visit.memory.isFromLink) visit.owner = voter.ownerOf(visit.memory.typed)
+    else if (typeof wanted === 'function') visit.owner = undefined
+    const uuid = named ?? (await onlyElection(visit, voter))
+    const election = uuid === undefined ? undefined : await readElection(visit, voter, uuid)
+    const hasArrived =
+      uuid !== undefined && (await findSent(visit, voter, uuid)) && hasOwnArrived(visit, uuid)
+    const exchange = election?.uuid === uuid ? undefined : uuid
+    const enrolment = election && (await visit.enrolments?.open(election, exchange))
+    if (visit.step !== opening) return
+    visit.election = election
+    visit.enrolment = enrolment
+    visit.isBegun = true
+    if (enrolment?.continue() === true) return
+    const isInterrupted = !hasArrived && BEFORE_CASTING.has(step.name)
+    visit.memory.isInterrupted = isInterrupted
+    visit.replace(hasArrived ? { name: 'done' } : isInterrupted ? START : step)
+  } catch (error) {
+    if (visit.step !== opening) return
+    const next = codeOf(error) === 'unknown-election' ? undefined : wanted
+    frame.show(() => failureScreen(visit, error, () => begin(visit, next, step)))
+  }
+}
+
+const loadKinds = laterPart(() => import('./kinds/kinds.ts'))
+
+/** Reads an election, and loads what asks its questions if they are no ordinary choices. Nobody votes in an exchange, so this reads the election that it is for. */
+export async function readElection(visit: Visit, voter: VotersClient, uuid: string): Promise<Election> {
+  const named = await voter.election(uuid)
+  const election = named.exchangeFor === undefined ? named : await voter.election(named.exchangeFor)
+  const { questions } = election
+  if (questions.every(({ kind }) => kind === undefined)) return election
+  visit.kinds ??= await (await loadKinds()).openKinds(visit.addTexts, voter.methodOf)
+  return { ...election, questions: questions.map(visit.kinds.allowed) }
+}
+
+/** Reads which elections are open, or else which ones are next. Returns the id if there is only one. */
+async function onlyElection(visit: Visit, voter: VotersClient): Promise<string | undefined> {
+  const listed = await voter.elections()
+  const all = listed
+    .filter(({ exchangeFor }) => exchangeFor === undefined)
+    .sort((a, b) => a.name.localeCompare(b.name))
+  const inPhase = (...phases: readonly string[]): typeof all =>
+    all.filter(({ phase }) => phases.includes(phase))
+  // Voters exchange their letters while the election itself is a draft.
+  const exchanged = new Set(
+    listed.filter(({ phase }) => phase === 'open').flatMap(({ exchangeFor }) => exchangeFor ?? []),
+  )
+  const open = all.filter(({ phase, uuid }) => phase === 'open' || exchanged.has(uuid))
+  // Voters can enrol in a draft.
+  if (visit.enrolments?.hasDesks === true) visit.elections = inPhase('draft', 'frozen', 'open')
+  else visit.elections = open.length > 0 ? open : inPhase('frozen')
+  return visit.elections.length === 1 ? visit.elections[0]?.uuid : undefined
+}
+
+/** If the page was closed while a ballot was on its way, sends it again if the device still keeps it, and looks for some seconds whether it arrives. */
+async function findSent(visit: Visit, voter: VotersClient, election: string): Promise<boolean> {
+  const { ownBallots } = visit
+  const own = ownBallots.of(election, visit.owner) ?? ownBallots.of(election, UNKNOWN_OWNER)
+  if (own?.sent === undefined) return false
+  const { owner } = own
+  visit.frame.show(() => lookingScreen(visit))
+  const resumed = await voter
+    .resume({ election, tracker: own.sent, timeoutMs: RESUME_MS })
+    .catch(() => undefined)
+  if (resumed !== undefined) {
+    const { tracker, receipt } = resumed
+    const { counts, time } = voter.verify(receipt)
+    ownBallots.keep(
+      counts ? { election, owner, arrived: { tracker, receipt, time } } : { ...own, sent: undefined },
+    )
+    return counts
+  }
+  for (let looks = 0; looks < LOOKS_MAX; looks++) {
+    if (looks > 0) await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS))
+    const { isOnBoard, counts, time, tracker } = await voter.find({ election, tracker: own.sent })
+    if (!isOnBoard) continue
+    ownBallots.keep(counts ? { election, owner, arrived: { tracker, time } } : { ...own, sent: undefined })
+    return counts
+  }
+  return false
+}
+
+/** Whether a ballot of the voter who is using the page has arrived. */
+function hasOwnArrived({ ownBallots, owner }: Visit, election: string): boolean {
+  return owner !== undefined && ownBallots.of(election, owner)?.arrived !== undefined
+}
+
+/** Returns the step if the page still has what it needs, else the step that comes before it. */
+function possible(visit: Visit, step: Step): Step {
+  const { election, memory } = visit
+  if (step.name === 'receipt') return step
+  if (election === undefined) return START
+  const hasVoted = hasOwnArrived(visit, election.uuid)
+  const before: Step = hasVoted ? { name: 'done' } : START
+  switch (step.name) {
+    case 'start':
+      return step
+    case 'done':
+      return before
+    case 'code':
+      return election.phase === 'open' ? step : START
+    case 'enrolment':
+      return visit.enrolment?.has(step.view) === true ? step : START
+    case 'casting':
+      return memory.casting === undefined ? before : step
+    case 'standing':
+      return memory.standing === undefined ? before : step
+    case 'question':
+      return memory.isAdmitted && step.place < election.questions.length ? step : before
+    case 'check': {
+      if (!memory.isAdmitted) return before
+      const open = election.questions.findIndex(
+        (question, place) => excessOf(question, memory.choices[place] ?? NO_CHOICE) !== undefined,
+      )
+      return open === -1 ? step : { name: 'question', place: open }
+    }
+  }
+}
+
+function draw(visit: Visit, step: Step): Screen {
+  switch (step.name) {
+    case 'start':
+      return visit.election === undefined ? listScreen(visit) : startScreen(visit)
+    case 'code':
+      return codeScreen(visit)
+    case 'standing':
+      return standingScreen(visit)
+    case 'question':
+      return questionScreen(visit, step)
+    case 'check':
+      return checkScreen(visit)
+    case 'casting':
+      return castingScreen(visit)
+    case 'receipt':
+      return receiptScreen(visit)
+    case 'enrolment':
+      return visit.enrolment?.draw(step.view) ?? startScreen(visit)
+    case 'done': {
+      const arrival = ownBallot(visit)?.arrived
+      return arrival === undefined ? startScreen(visit) : doneScreen(visit, arrival)
+    }
+  }
+}

@@ -1,0 +1,99 @@
+/** Grades: each answer with all grades as radio buttons, the best one first. */
+import type { Question } from '../../../../client/pages.ts'
+import { element, foreign } from '../../parts/element.ts'
+import type { Choice } from '../choices.ts'
+import type { Asking, Kind, MethodOf } from './kind.ts'
+import { idOf } from './place.ts'
+import type { Texts } from './texts/en.ts'
+
+/** Asks for grades. */
+export function gradesKind(texts: () => Texts, methodOf: MethodOf): Kind {
+  const gradesOf = (question: Question): readonly string[] => methodOf(question)?.grades ?? []
+  return {
+    hint: () => texts().grade,
+    controls: (asking) => {
+      const grades = gradesOf(asking.question).map((grade, i) => ({ value: i + 1, text: foreign(grade) }))
+      return graded(asking, grades, texts().noGrade)
+    },
+    below: () => [element('p', { class: 'quiet' }, texts().answersPublic)],
+    show: showGrades,
+    mistake: ({ answers }, choice) => ({
+      text: texts().noGrades,
+      field: idOf(answers.findIndex((_, place) => gradeOf(choice, place) === 0)),
+    }),
+    words: (question, choice) =>
+      gradeList(question, (place) => foreign(gradesOf(question)[gradeOf(choice, place) - 1] ?? '')),
+    numbers: gradeNumbers,
+  }
+}
+
+/** The grade or the points of an answer; 0 for none. */
+export const gradeOf = ({ grades }: Choice, place: number): number => grades?.[place] ?? 0
+
+/** The grades or points of all answers, as a ballot has them. */
+export const gradeNumbers = ({ answers }: Question, choice: Choice): readonly number[] =>
+  answers.map((_, place) => gradeOf(choice, place))
+
+/** One of the radio buttons of an answer. */
+export interface Grade {
+  readonly value: number
+  readonly text: HTMLElement | string
+}
+
+/** Returns the answers with a radio button for each grade. `missing` stands at those without a grade, if the voter wanted to continue. */
+export function graded(asking: Asking, grades: readonly Grade[], missing?: string): readonly HTMLElement[] {
+  const radio = (place: number, { value, text }: Grade, isFirst: boolean): HTMLElement =>
+    element(
+      'label',
+      {},
+      element('input', {
+        ...{
+          id: isFirst ? idOf(place) : `${idOf(place)}-${value}`,
+          type: 'radio',
+          name: `grade-${place + 1}`,
+          value,
+        },
+        onchange: () => giveGrade(asking, place, value),
+      }),
+      typeof text === 'string' ? text : text.cloneNode(true),
+    )
+  return asking.question.answers.map((answer, place) =>
+    element(
+      'fieldset',
+      { class: 'graded' },
+      element('legend', {}, foreign(answer)),
+      asking.isRefused &&
+        missing !== undefined &&
+        gradeOf(asking.choice(), place) === 0 &&
+        element('p', { class: 'mistake' }, missing),
+      ...grades.map((grade, i) => radio(place, grade, i === 0)),
+    ),
+  )
+}
+
+/** Gives an answer a grade or points. */
+export function giveGrade(asking: Asking, place: number, value: number): void {
+  const grades = gradeNumbers(asking.question, asking.choice()).map((grade, i) =>
+    i === place ? value : grade,
+  )
+  const answers = grades.flatMap((grade, i) => (grade > 0 ? [i] : []))
+  asking.choose({ answers, grades, isBlank: false }, '')
+}
+
+/** Makes the radio buttons show the choice. */
+export function showGrades(asking: Asking, root: ParentNode): void {
+  const choice = asking.choice()
+  for (const input of root.querySelectorAll<HTMLInputElement>('.graded input'))
+    input.checked = Number(input.value) === gradeOf(choice, Number(input.name.replace('grade-', '')) - 1)
+}
+
+/** Each answer with what it got. */
+export function gradeList({ answers }: Question, got: (place: number) => HTMLElement | string): HTMLElement {
+  return element(
+    'ul',
+    {},
+    ...answers.map((answer, place) =>
+      element('li', {}, foreign(answer), ': ', element('strong', {}, got(place))),
+    ),
+  )
+}

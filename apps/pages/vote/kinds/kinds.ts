@@ -1,0 +1,50 @@
+/** The questions that are no ordinary choice: rankings, grades, points and lists. The page loads this part only for an election that has one. */
+import type { Question } from '../../../../client/pages.ts'
+// The page's first script shares a file with the client. The build would split it if this part used only some of it.
+import '../../parts/problem.ts'
+import type { Translation } from '../../parts/translation.ts'
+import { gradesKind } from './grades.ts'
+import type { Kind, Kinds, MethodOf } from './kind.ts'
+import { listsKind } from './lists.ts'
+import { approvalKind, pointsKind } from './points.ts'
+import { rankingKind } from './ranking.ts'
+import { TEXTS } from './texts/en.ts'
+import { OTHERS } from './texts/others.ts'
+
+/** Loads the texts of all kinds in the language of the page. */
+export async function openKinds(addTexts: Translation<unknown>['add'], methodOf: MethodOf): Promise<Kinds> {
+  const texts = await addTexts(TEXTS, OTHERS)
+  const kinds = {
+    lists: listsKind(texts),
+    ranking: rankingKind(texts),
+    grades: gradesKind(texts, methodOf),
+    points: pointsKind(texts, methodOf),
+    approval: approvalKind(texts),
+  }
+  const nameOf = (question: Question): keyof typeof kinds | undefined => {
+    if (question.kind !== 'numbers') return question.kind
+    // Without a known method, 1 is the best number, as in a ranking.
+    const { numbers, most } = methodOf(question) ?? { numbers: 'ranking', most: 0 }
+    return numbers === 'points' && most === 1 ? 'approval' : numbers
+  }
+  return {
+    secrecy: (questions) => (questions.some(({ kind }) => kind === 'numbers') ? texts().secrecy : undefined),
+    of: (question): Kind | undefined => {
+      const name = nameOf(question)
+      return name && kinds[name]
+    },
+    allowed: (question) => {
+      const name = nameOf(question)
+      if (name === undefined) return question
+      const max = question.answers.length
+      // A list and a candidate; a grade for every answer; else one answer at least.
+      const min = name === 'lists' ? 2 : name === 'grades' ? max : 1
+      return {
+        ...question,
+        min,
+        max,
+        blank: name !== 'lists' && (methodOf(question)?.isBlankAllowed ?? true),
+      }
+    },
+  }
+}

@@ -1,0 +1,55 @@
+/** Points for each answer; with at most one point, boxes to tick (approval). */
+import type { Question } from '../../../../client/pages.ts'
+import { element, foreign } from '../../parts/element.ts'
+import { giveGrade, graded, gradeList, gradeNumbers, gradeOf, showGrades } from './grades.ts'
+import type { Asking, Kind, MethodOf } from './kind.ts'
+import { idOf } from './place.ts'
+import type { Texts } from './texts/en.ts'
+
+/** With more points than this, a list to choose from takes the place of radio buttons. */
+const RADIOS_MAX = 10
+
+/** Asks for points. */
+export function pointsKind(texts: () => Texts, methodOf: MethodOf): Kind {
+  const mostOf = (question: Question): number => methodOf(question)?.most ?? 0
+  return {
+    hint: (question) => texts().points(mostOf(question)),
+    controls: (asking) => {
+      const most = mostOf(asking.question)
+      const points = Array.from({ length: most + 1 }, (_, i) => most - i)
+      return most > RADIOS_MAX
+        ? asking.question.answers.map((answer, place) => pointsField(asking, answer, place, points))
+        : graded(
+            asking,
+            points.map((value) => ({ value, text: String(value) })),
+          )
+    },
+    below: () => [element('p', { class: 'quiet' }, texts().answersPublic)],
+    show: (asking, root) => {
+      showGrades(asking, root)
+      for (const [place, field] of root.querySelectorAll<HTMLSelectElement>('.points select').entries())
+        field.value = String(gradeOf(asking.choice(), place))
+    },
+    mistake: () => ({ text: texts().noPoints, field: idOf(0) }),
+    words: (question, choice) => gradeList(question, (place) => String(gradeOf(choice, place))),
+    numbers: gradeNumbers,
+  }
+}
+
+function pointsField(asking: Asking, answer: string, place: number, points: readonly number[]): HTMLElement {
+  const field = element(
+    'select',
+    { id: idOf(place), onchange: () => giveGrade(asking, place, Number(field.value)) },
+    ...points.toReversed().map((value) => element('option', {}, String(value))),
+  )
+  return element('p', { class: 'points' }, element('label', { for: idOf(place) }, foreign(answer)), field)
+}
+
+/** Asks which answers the voter approves of. */
+export function approvalKind(texts: () => Texts): Kind {
+  return {
+    hint: () => texts().approve,
+    below: () => [element('p', { class: 'quiet' }, texts().answersPublic)],
+    numbers: ({ answers }, choice) => answers.map((_, place) => (choice.answers.includes(place) ? 1 : 0)),
+  }
+}

@@ -1,0 +1,165 @@
+/**
+ * A ranking. The voter presses the answers in the order of preference. They stay where they are and get numbers, so that nothing moves under the finger. Below them is
+ * the order so far, which can be changed with buttons, or by dragging a number.
+ */
+import type { Question } from '../../../../client/pages.ts'
+import { button, element, foreign } from '../../parts/element.ts'
+import type { Asking, Kind } from './kind.ts'
+import { idOf, spoken, staying } from './place.ts'
+import type { Texts } from './texts/en.ts'
+
+/** While a number is dragged along the edge of the window, the page scrolls by one row in this time. */
+const SCROLL_MS = 150
+
+/** Asks for rankings. */
+export function rankingKind(texts: () => Texts): Kind {
+  return {
+    hint: () => texts().rank,
+    controls: (asking) => asking.question.answers.map((answer, place) => row(asking, answer, place, texts())),
+    below: () => [
+      element(
+        'section',
+        { id: 'order', 'aria-labelledby': 'order-heading', hidden: true },
+        element('h2', { id: 'order-heading' }, texts().order),
+        element('p', { class: 'hint' }, texts().orderHow),
+        element('ol', { class: 'order' }),
+      ),
+      element('p', { class: 'quiet' }, texts().rankingsPublic),
+    ],
+    show: (asking, root) => show(asking, root, texts()),
+    words: ({ answers }, choice) => {
+      const others = answers.length - choice.answers.length
+      return element(
+        'div',
+        {},
+        element('ol', {}, ...choice.answers.map((place) => element('li', {}, foreign(answers[place]!)))),
+        others > 0 && element('p', { class: 'quiet' }, texts().unranked(others)),
+      )
+    },
+    numbers: ({ answers }, choice) => answers.map((_, place) => choice.answers.indexOf(place) + 1),
+  }
+}
+
+/** An answer with its number, if it has one. */
+function row(asking: Asking, answer: string, place: number, texts: Texts): HTMLElement {
+  const choose = (): void => {
+    const others = asking.choice().answers.filter((one) => one !== place)
+    const answers = input.checked ? [...others, place] : others
+    asking.choose({ answers, isBlank: false }, news(asking.question, answers, place, texts))
+  }
+  const input = element('input', {
+    ...{ id: idOf(place), type: 'checkbox', name: 'answer', value: place },
+    onchange: choose,
+  })
+  return element(
+    'label',
+    { class: 'choice ranked' },
+    input,
+    element('span', { class: 'rank' }),
+    ' ',
+    foreign(answer),
+  )
+}
+
+/** Says where an answer is now. */
+function news({ answers }: Question, order: readonly number[], place: number, texts: Texts): string {
+  const rank = order.indexOf(place) + 1
+  return `${spoken(answers[place]!)}: ${rank === 0 ? texts.takenOut : texts.ranked(rank, order.length)}`
+}
+
+/** Writes the numbers. Rows of the order that are there already stay, because one may have the focus or be under the finger. */
+function show(asking: Asking, root: ParentNode, texts: Texts): void {
+  const { answers: order } = asking.choice()
+  const numberOf = (place: number): string => (order.includes(place) ? String(order.indexOf(place) + 1) : '')
+  for (const input of root.querySelectorAll<HTMLInputElement>('.ranked input'))
+    input.nextElementSibling!.textContent = numberOf(Number(input.value))
+  const list = root.querySelector<HTMLElement>('#order ol')!
+  list.parentElement!.hidden = order.length === 0
+  for (const item of itemsOf(list)) if (!order.includes(placeOf(item))) item.remove()
+  const there = itemsOf(list).map(placeOf)
+  list.append(
+    ...order.filter((place) => !there.includes(place)).map((place) => orderItem(asking, place, texts)),
+  )
+  for (const [i, item] of itemsOf(list).entries()) {
+    item.querySelector('.rank')!.textContent = String(i + 1)
+    const [up, down] = item.querySelectorAll('button')
+    // A disabled button would lose the focus.
+    up!.setAttribute('aria-disabled', String(i === 0))
+    down!.setAttribute('aria-disabled', String(i === order.length - 1))
+  }
+}
+
+const itemsOf = (list: Element): readonly HTMLElement[] => [...list.querySelectorAll('li')]
+const placeOf = (item: HTMLElement): number => Number(item.dataset.answer)
+
+/** A row of the order: a number to drag, the answer, and two buttons. */
+function orderItem(asking: Asking, place: number, texts: Texts): HTMLElement {
+  const answer = asking.question.answers[place]!
+  const arrow = (sign: string, name: string, steps: -1 | 1): HTMLElement =>
+    button(sign, () => move(asking, item, steps, texts), {
+      id: `${steps < 0 ? 'up' : 'down'}-${place + 1}`,
+      class: 'secondary arrow',
+      'aria-label': `${name}: ${spoken(answer)}`,
+    })
+  const item = element(
+    'li',
+    { 'data-answer': place },
+    element('span', { class: 'rank', onpointerdown: (event) => drag(asking, item, event, texts) }),
+    ' ',
+    foreign(answer),
+    element('span', {}, arrow('↑', texts.up, -1), ' ', arrow('↓', texts.down, 1)),
+  )
+  return item
+}
+
+/** Moves an answer past its neighbour. The neighbour is what moves in the document, so that the answer keeps the focus and the pointer. */
+function move(asking: Asking, item: HTMLElement, steps: -1 | 1, texts: Texts): void {
+  const pass = (): void => {
+    if (steps < 0) item.after(...present(item.previousElementSibling))
+    else item.before(...present(item.nextElementSibling))
+  }
+  staying(item, pass)
+  keepOrder(asking, item, texts)
+}
+
+const present = (element: Element | null): readonly Element[] => (element === null ? [] : [element])
+
+function keepOrder(asking: Asking, item: HTMLElement, texts: Texts): void {
+  const answers = itemsOf(item.parentElement!).map(placeOf)
+  asking.choose({ answers, isBlank: false }, news(asking.question, answers, placeOf(item), texts))
+}
+
+/** Lets an answer follow the pointer until it is released. */
+function drag(asking: Asking, item: HTMLElement, event: PointerEvent, texts: Texts): void {
+  if (event.button !== 0) return
+  event.preventDefault()
+  const handle = event.currentTarget as HTMLElement
+  const middleOf = (element: Element): number => {
+    const { top, height } = element.getBoundingClientRect()
+    return top + height / 2
+  }
+  let scrolledAt = event.timeStamp
+  const follow = ({ clientY, timeStamp }: PointerEvent): void => {
+    const before = itemsOf(item.parentElement!).indexOf(item)
+    for (
+      let next = item.previousElementSibling;
+      next && clientY < middleOf(next);
+      next = item.previousElementSibling
+    )
+      item.after(next)
+    for (let next = item.nextElementSibling; next && clientY > middleOf(next); next = item.nextElementSibling)
+      item.before(next)
+    if (itemsOf(item.parentElement!).indexOf(item) !== before) keepOrder(asking, item, texts)
+    if (timeStamp - scrolledAt < SCROLL_MS) return
+    scrolledAt = timeStamp
+    item.scrollIntoView({ block: 'nearest' })
+  }
+  const end = (): void => {
+    handle.removeEventListener('pointermove', follow)
+    item.classList.remove('dragged')
+  }
+  handle.setPointerCapture(event.pointerId)
+  handle.addEventListener('pointermove', follow)
+  handle.addEventListener('lostpointercapture', end, { once: true })
+  item.classList.add('dragged')
+}

@@ -1,0 +1,119 @@
+/** The last screen before the ballot is cast: all choices, one button, and a test of the device for those who want it. */
+import type { Question } from '../../../../client/pages.ts'
+import { button, type Child, element, foreign } from '../../parts/element.ts'
+import { fileName, saveFile } from '../../parts/files.ts'
+import type { Screen } from '../../parts/frame.ts'
+import { errorText } from '../../parts/problem.ts'
+import { castNow, prepared } from '../casting.ts'
+import { type Choice, isSkipped, NO_CHOICE } from '../choices.ts'
+import { electionOf, type Visit } from '../visit.ts'
+import { custodyPlace } from './custody.ts'
+import { endsSoon } from './ending.ts'
+
+/** Shows the choices. The ballot is encrypted now, because a device must commit itself before it learns whether it is tested. */
+export function checkScreen(visit: Visit): Screen {
+  const { memory } = visit
+  const texts = visit.texts()
+  const { questions } = electionOf(visit)
+  const skipped = questions.filter((_, place) => isSkipped(memory.choices[place] ?? NO_CHOICE)).length
+  return {
+    title: texts.checkChoices,
+    body: [
+      endsSoon(visit),
+      skipped > 0 && element('p', {}, texts.skipped(skipped)),
+      choicesOf(visit, (place) => changeButton(visit, place)),
+      memory.standing === 'voted' && element('p', {}, texts.replaces),
+      element('p', {}, visit.kinds?.secrecy(questions) ?? texts.secret),
+      custodyPlace(visit),
+      element('p', { class: 'lead' }, element('strong', {}, texts.notYet)),
+      element(
+        'div',
+        { class: 'actions' },
+        button(texts.cast, () => castNow(visit), { id: 'cast' }),
+      ),
+      deviceTest(visit),
+    ],
+  }
+}
+
+/** All questions and what the voter chose, in words. */
+function choicesOf(visit: Visit, change: (place: number) => Child = () => undefined): HTMLElement {
+  const { choices } = visit.memory
+  const row = (question: Question, place: number): HTMLElement =>
+    element(
+      'div',
+      {},
+      element('dt', { id: `question-${place + 1}` }, foreign(question.question)),
+      element('dd', {}, wordsOf(visit, question, choices[place] ?? NO_CHOICE)),
+      change(place),
+    )
+  return element('dl', { class: 'answers' }, ...electionOf(visit).questions.map(row))
+}
+
+function wordsOf(visit: Visit, question: Question, choice: Choice): Child {
+  const texts = visit.texts()
+  if (choice.isBlank) return element('ul', {}, element('li', {}, texts.blankVote))
+  if (isSkipped(choice)) return texts.nothingChosen
+  const chosen = choice.answers.map((answer) => element('li', {}, foreign(question.answers[answer] ?? '')))
+  return visit.kinds?.of(question)?.words?.(question, choice) ?? element('ul', {}, ...chosen)
+}
+
+function changeButton(visit: Visit, place: number): HTMLElement {
+  const id = `change-${place + 1}`
+  const change = (): void => visit.go({ name: 'question', place, isChange: true })
+  const attributes = { id, class: 'plain', 'aria-labelledby': `${id} question-${place + 1}` }
+  return element('dd', {}, button(visit.texts().changeChoice, change, attributes))
+}
+
+/** One closed line. The number is computed before the voter can decide to test. */
+function deviceTest(visit: Visit): HTMLElement {
+  const texts = visit.texts()
+  const commitment = element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, texts.testPreparing)
+  const open = button(texts.openBallot, () => openBallot(visit), { class: 'secondary', disabled: true })
+  prepared(visit).then(
+    (ballot) => {
+      commitment.textContent = ballot.commitment
+      open.disabled = false
+    },
+    (error: unknown) => {
+      commitment.textContent = errorText(error, visit.common())
+    },
+  )
+  return element(
+    'details',
+    {},
+    element('summary', {}, texts.test),
+    element('p', {}, texts.testWhy),
+    commitment,
+    element('p', {}, texts.testHow),
+    element('p', {}, open),
+  )
+}
+
+async function openBallot(visit: Visit): Promise<void> {
+  const ballot = await prepared(visit)
+  const file = ballot.challenge()
+  // An opened ballot is never cast.
+  visit.memory.prepared = undefined
+  visit.frame.show(() => testedScreen(visit, file, ballot.commitment))
+}
+
+function testedScreen(visit: Visit, file: string, commitment: string): Screen {
+  const texts = visit.texts()
+  const save = (): void => saveFile(fileName(electionOf(visit).name, '-test.json'), file)
+  return {
+    title: texts.tested,
+    body: [
+      element('p', {}, texts.testedHelp),
+      element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, commitment),
+      element('p', {}, texts.testedChoices),
+      choicesOf(visit),
+      element(
+        'div',
+        { class: 'actions' },
+        button(texts.saveTest, save, { class: 'secondary' }),
+        button(texts.backToChoices, () => visit.replace({ name: 'check' })),
+      ),
+    ],
+  }
+}

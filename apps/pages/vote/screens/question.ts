@@ -1,0 +1,174 @@
+/** One question: radio buttons where one answer is allowed, else boxes to tick. `kinds/` has the answers of questions that are no ordinary choice. */
+import type { Question } from '../../../../client/pages.ts'
+import { button, element, foreign, form } from '../../parts/element.ts'
+import type { Screen } from '../../parts/frame.ts'
+import { MISTAKES, mistakeSummary } from '../../parts/problem.ts'
+import { type Choice, excessOf, isSingle, isSkipped, NO_CHOICE } from '../choices.ts'
+import type { Asking, Kind } from '../kinds/kind.ts'
+import { electionOf, forgetBallot, type Say, type Step, type Visit } from '../visit.ts'
+import { endsSoon } from './ending.ts'
+
+type QuestionStep = Extract<Step, { readonly name: 'question' }>
+
+/** The place of the blank vote among the answers. */
+const BLANK = -1
+const idOf = (place: number): string => (place === BLANK ? 'answer-blank' : `answer-${place + 1}`)
+
+/** What the voter has to correct, and the id of the control for it. */
+interface Mistake {
+  readonly say: Say
+  readonly field: string
+}
+
+/** Asks a question. A mistake is named only when the voter wants to continue. */
+export function questionScreen(visit: Visit, step: QuestionStep, mistake?: Mistake): Screen {
+  const texts = visit.texts()
+  const { questions } = electionOf(visit)
+  const question = questions[step.place]!
+  const { answers, blank, min, max } = question
+  const heading = element(
+    'h1',
+    {},
+    element('span', { class: 'place' }, texts.place(step.place + 1, questions.length)),
+    ' ',
+    foreign(question.question),
+  )
+  const wrong = mistake?.say(texts)
+  const kind = visit.kinds?.of(question)
+  const asking = askingOf(visit, step, mistake !== undefined)
+  const clear = button(texts.clear, () => takeBack(visit, step), { id: 'clear', class: 'plain' })
+  const fieldset = element(
+    'fieldset',
+    { 'aria-describedby': wrong === undefined ? 'range' : 'range mistake' },
+    element('legend', {}, heading),
+    element('p', { id: 'range', class: 'hint' }, kind?.hint(question) ?? texts.range(min, max)),
+    wrong !== undefined && element('p', { id: 'mistake', class: 'mistake' }, wrong),
+    ...(kind?.controls?.(asking) ?? answers.map((answer, place) => row(visit, step, place, foreign(answer)))),
+    ...(blank
+      ? [element('p', { class: 'or' }, texts.or), row(visit, step, BLANK, element('span', {}, texts.blank))]
+      : []),
+  )
+  const fields = form(
+    () => next(visit, step),
+    fieldset,
+    ...(kind?.below?.(asking) ?? []),
+    kind !== undefined || isSingle(question) ? clear : element('p', { id: 'count', class: 'quiet' }),
+    element(
+      'div',
+      { class: 'actions' },
+      element('button', {}, texts.next),
+      button(texts.back, () => history.back(), { class: 'plain' }),
+    ),
+  )
+  show(visit, step, fields)
+  const title = `${question.question} – ${texts.place(step.place + 1, questions.length)}`
+  if (mistake === undefined || wrong === undefined) return { title, body: [endsSoon(visit), fields] }
+  const summary = mistakeSummary(texts.mistakes, [{ text: wrong, field: mistake.field }])
+  return { title: visit.common().errorTitle(title), body: [summary, fields], focus: MISTAKES }
+}
+
+function row(visit: Visit, step: QuestionStep, place: number, text: HTMLElement): HTMLElement {
+  const type = isSingle(electionOf(visit).questions[step.place]!) ? 'radio' : 'checkbox'
+  const input = element('input', {
+    id: idOf(place),
+    type,
+    name: 'answer',
+    value: place,
+    onchange: () => choose(visit, step, place, input.checked),
+  })
+  return element('label', { class: 'choice' }, input, text)
+}
+
+/** What `kinds/` needs of this question. */
+function askingOf(visit: Visit, step: QuestionStep, isRefused = false): Asking {
+  return {
+    question: electionOf(visit).questions[step.place]!,
+    isRefused,
+    choice: () => choiceFor(visit, step),
+    choose: (choice, news) => {
+      const wasBlank = choiceFor(visit, step).isBlank
+      keep(visit, step, choice)
+      visit.frame.say(wasBlank ? visit.texts().blankTakenBack : news)
+    },
+  }
+}
+
+function choiceFor({ memory }: Visit, { place }: QuestionStep): Choice {
+  return memory.choices[place] ?? NO_CHOICE
+}
+
+/** Takes a choice into the memory, shows it, and tells those who listen what else has changed. */
+function choose(visit: Visit, step: QuestionStep, place: number, isChosen: boolean): void {
+  const question = electionOf(visit).questions[step.place]!
+  const before = choiceFor(visit, step)
+  const after = chosen(question, before, place, isChosen)
+  keep(visit, step, after)
+  const texts = visit.texts()
+  if (isSingle(question)) return
+  if (after.isBlank && before.answers.length > 0) visit.frame.say(texts.blankChosen)
+  else if (visit.kinds?.of(question) !== undefined) return
+  else if (before.isBlank && !after.isBlank && isChosen) visit.frame.say(texts.blankTakenBack)
+  else visit.frame.say(countText(visit, question, after))
+}
+
+/** Returns the choice after an answer was chosen or taken back. A blank vote excludes all others. */
+function chosen(question: Question, { answers }: Choice, place: number, isChosen: boolean): Choice {
+  if (place === BLANK) return { answers: [], isBlank: isChosen }
+  const others = isSingle(question) ? [] : answers.filter((one) => one !== place)
+  return { answers: isChosen ? [...others, place].sort((a, b) => a - b) : others, isBlank: false }
+}
+
+function keep(visit: Visit, step: QuestionStep, choice: Choice): void {
+  const { memory } = visit
+  memory.choices = electionOf(visit).questions.map((_, place) =>
+    place === step.place ? choice : (memory.choices[place] ?? NO_CHOICE),
+  )
+  // It was encrypted for other choices.
+  forgetBallot(memory)
+  show(visit, step, document)
+}
+
+/** Makes the controls show the choice in the memory. */
+function show(visit: Visit, step: QuestionStep, root: ParentNode): void {
+  const question = electionOf(visit).questions[step.place]!
+  const choice = choiceFor(visit, step)
+  for (const input of root.querySelectorAll<HTMLInputElement>('input[name=answer]')) {
+    const place = Number(input.value)
+    input.checked = place === BLANK ? choice.isBlank : choice.answers.includes(place)
+  }
+  const clear = root.querySelector<HTMLElement>('#clear')
+  if (clear !== null) clear.hidden = isSkipped(choice)
+  const count = root.querySelector('#count')
+  if (count !== null) count.textContent = countText(visit, question, choice)
+  visit.kinds?.of(question)?.show?.(askingOf(visit, step), root)
+}
+
+function countText(visit: Visit, { max }: Question, { answers }: Choice): string {
+  const texts = visit.texts()
+  return answers.length === max ? texts.allChosen(max) : texts.chosen(answers.length, max)
+}
+
+function takeBack(visit: Visit, step: QuestionStep): void {
+  keep(visit, step, NO_CHOICE)
+  // The button is gone now.
+  document.getElementById(idOf(0))?.focus()
+  visit.frame.say(visit.texts().cleared)
+}
+
+function next(visit: Visit, step: QuestionStep): void {
+  const { questions } = electionOf(visit)
+  const question = questions[step.place]!
+  const choice = choiceFor(visit, step)
+  const excess = excessOf(question, choice)
+  if (excess !== undefined) {
+    const { min, max } = question
+    const mistake = (): ReturnType<NonNullable<Kind['mistake']>> | undefined =>
+      visit.kinds?.of(question)?.mistake?.(question, choice)
+    const say: Say = (texts) =>
+      mistake()?.text ?? (excess.kind === 'too-few' ? texts.tooFew(min) : texts.tooMany(max, excess.chosen))
+    visit.frame.show(() => questionScreen(visit, step, { say, field: mistake()?.field ?? idOf(0) }))
+    return
+  }
+  const isLast = step.place + 1 === questions.length
+  visit.go(step.isChange || isLast ? { name: 'check' } : { name: 'question', place: step.place + 1 })
+}

@@ -1,0 +1,152 @@
+/** Whether a ballot has arrived and counts: by its receipt or tracking number, or by the voting code. Each answer says what to do. */
+import type { Standing } from '../../../../client/pages.ts'
+import { button, type Child, element, form } from '../../parts/element.ts'
+import type { Screen } from '../../parts/frame.ts'
+import { errorText, MISTAKES, mistakeSummary } from '../../parts/problem.ts'
+import { searchVotes } from '../search.ts'
+import { CODE_LENGTH, slipIn } from '../typing.ts'
+import type { Say, Visit } from '../visit.ts'
+import { codeField, codeLabel } from './code.ts'
+
+/** A mistake, and the field where it is. */
+interface Wrong {
+  readonly field: 'receipt-text' | 'code'
+  readonly say: Say
+}
+
+/** Asks for a receipt or for the voting code. */
+export function receiptScreen(visit: Visit, wrong?: Wrong): Screen {
+  const { election, memory } = visit
+  const texts = visit.texts()
+  const text = wrong?.say(texts)
+  const own = visit.ownBallots.of(election?.uuid ?? '', visit.owner)?.arrived?.receipt
+  const mistakeAt = (field: Wrong['field']): string | undefined => (wrong?.field === field ? text : undefined)
+  const part = (label: string, act: () => unknown, ...content: readonly Child[]): HTMLElement => {
+    const progress = element('p', { class: 'waiting', hidden: true }, texts.checking)
+    const check = (): unknown => {
+      progress.hidden = false
+      visit.frame.say(texts.checking)
+      return act()
+    }
+    return form(
+      check,
+      ...content,
+      progress,
+      element('div', { class: 'actions' }, element('button', {}, label)),
+    )
+  }
+  const file = element('input', { id: 'receipt-file', type: 'file' })
+  const receiptMistake = mistakeAt('receipt-text')
+  const pasted = element('textarea', {
+    id: 'receipt-text',
+    rows: 3,
+    dir: 'ltr',
+    translate: 'no',
+    spellcheck: 'false',
+    'aria-invalid': receiptMistake !== undefined && 'true',
+    'aria-describedby': receiptMistake !== undefined && 'receipt-mistake',
+    oninput: () => {
+      memory.receipt = pasted.value
+    },
+  })
+  pasted.value = memory.receipt ?? ''
+  const hint = memory.isFromLink ? texts.codeFromLink : texts.codeHint
+  const body = [
+    text !== undefined &&
+      wrong !== undefined &&
+      mistakeSummary(texts.mistakes, [{ text, field: wrong.field }]),
+    element('h1', {}, texts.checkBallot),
+    element('p', {}, texts.checkBallotHelp),
+    own !== undefined && part(texts.onThisDevice, () => checkReceipt(visit, own)),
+    element('h2', {}, texts.byReceipt),
+    part(
+      texts.checkNow,
+      async () => checkReceipt(visit, (await file.files?.[0]?.text()) ?? pasted.value),
+      receiptMistake !== undefined &&
+        element('p', { id: 'receipt-mistake', class: 'mistake' }, receiptMistake),
+      element('label', { for: 'receipt-file', class: 'field' }, texts.receiptField),
+      file,
+      element('label', { for: 'receipt-text', class: 'field' }, texts.receiptText),
+      pasted,
+    ),
+    element('h2', {}, texts.byCode),
+    part(
+      texts.checkNow,
+      () => checkCode(visit, memory.typed),
+      ...codeField(visit, codeLabel(visit, { class: 'field' }), hint, mistakeAt('code')),
+    ),
+  ]
+  const title = wrong === undefined ? texts.checkBallot : visit.common().errorTitle(texts.checkBallot)
+  return { title, body, focus: wrong && MISTAKES }
+}
+
+async function checkReceipt(visit: Visit, text: string): Promise<void> {
+  const refuse = (say: Say): void =>
+    visit.frame.show(() => receiptScreen(visit, { field: 'receipt-text', say }))
+  if (text.trim() === '') return refuse((texts) => texts.giveReceipt)
+  const { step } = visit
+  try {
+    // Copied from paper, a number may have blanks.
+    const tracker = text.replace(/\s/g, '')
+    const standing = /^[A-Za-z0-9+/]{43}=?$/.test(tracker)
+      ? await searchVotes(visit, async (voter, election) => {
+          const found = await voter.find({ election, tracker })
+          return found.isOnBoard ? found : undefined
+        })
+      : await (await visit.voter()).check(text)
+    if (visit.step === step) visit.frame.show(() => answer(visit, verdictOf(standing)))
+  } catch (error) {
+    if (visit.step === step) refuse(() => errorText(error, visit.common()))
+  }
+}
+
+async function checkCode(visit: Visit, credential: string): Promise<void> {
+  const refuse = (say: Say): void => visit.frame.show(() => receiptScreen(visit, { field: 'code', say }))
+  const slip = slipIn(credential)
+  if (slip !== undefined) return refuse((texts) => texts.slip(slip, CODE_LENGTH))
+  const { step } = visit
+  try {
+    const found = await searchVotes(visit, async (voter, election) => {
+      const ballot = await voter.ballotOf({ election, credential })
+      return ballot.isOnRoll ? ballot : undefined
+    })
+    if (visit.step !== step) return
+    if (found === undefined) return refuse((texts) => texts.notOnRoll)
+    const { isStruckOff, tracker } = found
+    const kind = isStruckOff ? 'struckOffBallot' : tracker === undefined ? 'noBallot' : 'codeCounts'
+    visit.frame.show(() => answer(visit, kind))
+  } catch (error) {
+    if (visit.step === step) refuse(() => errorText(error, visit.common()))
+  }
+}
+
+/** What became of a ballot, by the name of its text. */
+export type Verdict = 'counts' | 'replaced' | 'struckOffBallot' | 'missing'
+
+/** Returns what the certified state says of a ballot. */
+export function verdictOf(standing: Standing | undefined): Verdict {
+  if (standing?.isStruckOff === true) return 'struckOffBallot'
+  if (standing?.isOnBoard !== true) return 'missing'
+  return standing.counts ? 'counts' : 'replaced'
+}
+
+type Answer = Verdict | 'noBallot' | 'codeCounts'
+
+function answer(visit: Visit, kind: Answer): Screen {
+  const texts = visit.texts()
+  const canVote = visit.election?.phase === 'open' && kind !== 'struckOffBallot' && kind !== 'counts'
+  return {
+    title: texts[kind],
+    body: [
+      element('p', { class: 'lead' }, texts[`${kind}Help`]),
+      kind === 'replaced' && element('p', {}, texts.replacedWrong),
+      element(
+        'div',
+        { class: 'actions' },
+        button(texts.checkAnother, () => visit.replace({ name: 'receipt' }), { class: 'secondary' }),
+        canVote && button(texts.voteAgain, () => visit.go({ name: 'code' }), { class: 'plain' }),
+        button(texts.toStart, () => visit.begin(visit.election?.uuid), { class: 'plain' }),
+      ),
+    ],
+  }
+}

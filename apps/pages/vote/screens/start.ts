@@ -1,0 +1,212 @@
+/** The first screens: which vote, until when, and what the voter needs. */
+import type { Election, ListedElection } from '../../../../client/pages.ts'
+import { button, type Child, element, foreign } from '../../parts/element.ts'
+import type { Screen } from '../../parts/frame.ts'
+import { errorDetails, errorText } from '../../parts/problem.ts'
+import { writeTime } from '../../parts/times.ts'
+import { type OwnBallot, UNKNOWN_OWNER } from '../receipts.ts'
+import { plainCode } from '../typing.ts'
+import { electionOf, emptyMemory, ownBallot, type Visit } from '../visit.ts'
+import { admit } from './code.ts'
+
+/** The address of the observers' page, about one election if its id is given. */
+const resultsOf = (uuid?: string): string =>
+  `results.html${location.search}${uuid === undefined ? '' : `#${uuid}`}`
+
+/** While the client is loaded and asks the network. It already says what the voter needs. */
+export function openingScreen({ texts }: Visit): Screen {
+  const { title, needLetter, opening } = texts()
+  return {
+    title,
+    body: [element('p', { class: 'lead' }, needLetter), element('p', { class: 'waiting' }, opening)],
+  }
+}
+
+/** Something failed before the voter could begin. */
+export function failureScreen({ texts, common, begin }: Visit, error: unknown, again: () => unknown): Screen {
+  return {
+    title: texts().failed,
+    body: [
+      element('p', { class: 'lead' }, errorText(error, common())),
+      element(
+        'div',
+        { class: 'actions' },
+        button(common().tryAgain, again),
+        button(texts().toStart, () => begin(), { class: 'plain' }),
+      ),
+      errorDetails(error, common()),
+    ],
+  }
+}
+
+/** Several votes are open, or none. */
+export function listScreen(visit: Visit): Screen {
+  const { elections, texts } = visit
+  const open = (uuid: string): Promise<void> => {
+    // The start of the election replaces this second entry, so that Back leads to the list.
+    history.pushState(history.state, '')
+    return visit.begin(uuid)
+  }
+  const row = ({ uuid, name }: ListedElection): HTMLElement =>
+    element(
+      'li',
+      {},
+      button(name, () => open(uuid), { class: 'plain', dir: 'auto', translate: 'no' }),
+    )
+  return elections.length === 0
+    ? { title: texts().noVote, body: [element('p', { class: 'lead' }, texts().noVoteHelp), otherWays(visit)] }
+    : {
+        title: texts().chooseVote,
+        body: [element('ul', { class: 'rows' }, ...elections.map(row)), otherWays(visit)],
+      }
+}
+
+/** The start of one vote, whatever its phase is. */
+export function startScreen(visit: Visit): Screen {
+  const election = electionOf(visit)
+  const { name, description } = election
+  const about = description !== '' && element('p', {}, foreign(description))
+  const heading = element('h1', {}, foreign(name))
+  const { enrolment } = visit
+  const state = (hasOtherLink(visit) ? undefined : enrolment?.start()) ?? stateOf(visit, election)
+  return { title: name, body: [heading, about, ...state, enrolment?.end(), otherWays(visit)] }
+}
+
+function stateOf(visit: Visit, election: Election): readonly Child[] {
+  const texts = visit.texts()
+  const time = (at: number): string => writeTime(visit.language(), at)
+  const lead = (text: string): HTMLElement => element('p', { class: 'lead' }, text)
+  const { uuid, phase, opensAt, closesAt, reason } = election
+  const more = (text: string): HTMLElement =>
+    element('div', { class: 'actions' }, element('a', { class: 'button', href: resultsOf(uuid) }, text))
+  switch (phase) {
+    case 'draft':
+    case 'frozen':
+      return [
+        lead(texts.notOpenYet),
+        element('p', {}, texts.opensAt(time(opensAt))),
+        element('p', {}, texts.keepLetter),
+      ]
+    case 'open':
+      return openState(visit, time(closesAt))
+    case 'abandoned':
+      return [
+        lead(texts.abandoned),
+        element('p', {}, texts.abandonedHelp),
+        reason !== undefined && element('p', {}, texts.reason, ' ', foreign(reason)),
+      ]
+    case 'tallied':
+      return [lead(texts.ended), element('p', {}, texts.endedAt(time(closesAt))), more(texts.toResult)]
+    default:
+      return [
+        lead(texts.ended),
+        element('p', {}, texts.endedAt(time(closesAt))),
+        element('p', {}, texts.resultLater),
+        more(texts.toTurnout),
+      ]
+  }
+}
+
+function openState(visit: Visit, until: string): readonly Child[] {
+  const texts = visit.texts()
+  const {
+    need = texts.needLetter,
+    code,
+    more,
+  } = (hasOtherLink(visit) ? undefined : visit.enrolment?.voting()) ?? {}
+  // Only a link says who is looking at this screen: the voter before may have handed the device on.
+  const own = visit.memory.isFromLink ? ownBallot(visit) : undefined
+  const hasVoted = own?.arrived !== undefined
+  const begin = (): unknown => (code === undefined ? visit.go({ name: 'code' }) : admit(visit, code))
+  const beginAfresh = (): void => {
+    visit.memory = emptyMemory()
+    visit.owner = undefined
+    visit.go({ name: 'code' })
+  }
+  return [
+    hasOtherLink(visit) && keyInstead(visit),
+    ...(own === undefined ? unclaimedPanels(visit) : ownPanels(visit, own)),
+    visit.memory.isInterrupted === true &&
+      ownBallot(visit)?.sent === undefined &&
+      panel(
+        ownBallot(visit)?.arrived === undefined && element('p', {}, element('strong', {}, texts.notYet)),
+        element('p', {}, texts.interrupted),
+      ),
+    element('p', { class: 'lead' }, texts.until(until)),
+    element('p', {}, need),
+    element('p', {}, texts.againUntilEnd),
+    code !== undefined &&
+      element('p', { id: 'progress', class: 'waiting', hidden: true }, texts.checkingCode),
+    element(
+      'div',
+      { class: 'actions' },
+      hasVoted && button(texts.showReceipt, () => visit.go({ name: 'done' })),
+      button(hasVoted ? texts.change : texts.start, begin, {
+        id: 'start',
+        class: hasVoted && 'secondary',
+      }),
+      (hasVoted || code !== undefined) && button(texts.otherCode, beginAfresh, { class: 'plain' }),
+    ),
+    more,
+  ]
+}
+
+const panel = (...content: readonly Child[]): HTMLElement => element('div', { class: 'panel' }, ...content)
+
+/** Whether the voter came with the link of a code, while this device has the key of another voter. */
+function hasOtherLink({ election, enrolment, memory }: Visit): boolean {
+  if (election?.phase !== 'open' || !memory.isFromLink) return false
+  const key = enrolment?.voting().code
+  return key !== undefined && plainCode(key) !== plainCode(memory.typed)
+}
+
+/** Anybody can make a link, so it must not hide the key. */
+function keyInstead(visit: Visit): HTMLElement {
+  const { otherLink, useKey } = visit.texts()
+  const forgetLink = (): Promise<void> => {
+    visit.memory = emptyMemory()
+    visit.owner = undefined
+    return visit.begin(electionOf(visit).uuid)
+  }
+  return panel(element('p', {}, otherLink), element('p', {}, button(useKey, forgetLink, { id: 'own-key' })))
+}
+
+/** What became of the ballots that this voter cast on this device. */
+function ownPanels({ texts }: Visit, { sent, arrived }: OwnBallot): readonly Child[] {
+  const { notArrived, notArrivedHelp, votedHere } = texts()
+  return [
+    sent !== undefined && panel(element('h2', {}, notArrived), element('p', {}, notArrivedHelp)),
+    arrived !== undefined && panel(element('p', {}, votedHere)),
+  ]
+}
+
+/** What became of ballots on this device if the page cannot tell whether they are this voter's. */
+function unclaimedPanels(visit: Visit): readonly Child[] {
+  const { notArrivedHere, somebodyVoted, thatWasMe } = visit.texts()
+  const { uuid } = electionOf(visit)
+  const { ownBallots, owner } = visit
+  const stored = ownBallots.of(uuid, owner) ?? ownBallots.of(uuid, UNKNOWN_OWNER)
+  const claim = (): void => {
+    visit.owner = stored?.owner ?? UNKNOWN_OWNER
+    visit.go({ name: 'done' })
+  }
+  return [
+    stored?.sent !== undefined && panel(element('p', {}, notArrivedHere)),
+    stored?.arrived !== undefined &&
+      panel(element('p', {}, somebodyVoted), element('p', {}, button(thatWasMe, claim, { class: 'plain' }))),
+  ]
+}
+
+function otherWays(visit: Visit): HTMLElement {
+  const { texts } = visit
+  return element(
+    'ul',
+    { class: 'links' },
+    element(
+      'li',
+      {},
+      button(texts().check, () => visit.go({ name: 'receipt' }), { class: 'plain' }),
+    ),
+    element('li', {}, element('a', { href: resultsOf() }, texts().results)),
+  )
+}

@@ -1,0 +1,309 @@
+/**
+ * Checks the records of one plan (`core/crypto/batch.ts`) and the points that come with them, and computes each record's share in the sum of all equations. A
+ * *program* is a plan as `core/crypto/kernel/batch-program.ts` encodes it. Addresses in it are relative to its beginning.
+ *
+ * The points of a record are stored in pairs, with neighbouring places in the two lanes: first the points that came with it, then its sums.
+ */
+import { readDoubled } from './encoding'
+import {
+  addPoint, AFFINE_ADDEND_WITH_T, blendPoint, copyPoint, double, POINT, setNeutral, spreadPoint, toAffineAddendWithT,
+} from './point'
+import {
+  addProduct, addScalar, addWeighted, addWide, clearScalar, clearWide, copyScalar, equalScalars, isReduced, negate, reduce, SCALAR, WIDE,
+} from './scalar'
+import { HASH_TEXT, POINT_TEXT, readDecimal, readHex, writeBase64, writeDecimal, writeHex } from './text'
+
+/** Length of an encoded point, and of its affine coordinates. */
+const ENCODED: usize = 32
+const AFFINE: usize = 64
+
+/** Positions in a program's head of its five lists. For each, the head has the address and the length, 32 bits each. */
+const SUMS: usize = 0
+const WRITTEN: usize = 8
+const MESSAGES: usize = 16
+const EQUATIONS: usize = 24
+const RANGES: usize = 32
+/** Positions of the following numbers: the pairs that come with a record, all its pairs, and the offsets of its signature's challenge and response. */
+const SENT_PAIRS: usize = 40
+const PAIRS: usize = 44
+const SIGNATURE: usize = 48
+/** Size of an equation: the pair of its commitments, its range, and the offsets of its challenge and response. */
+const EQUATION: usize = 16
+/** Size of a range, which equations about the same pairs and value share: the first pair, the last pair, and the value. */
+const RANGE: usize = 12
+
+const BY_LITERAL: i32 = 0
+const BY_POINT: i32 = 1
+const BY_SCALAR: i32 = 2
+
+/**
+ * The scalars of g and the key are sums of wide numbers: the responses of the equations and of the signature, which are subtracted, and the stated values.
+ * A wide number has room for a whole batch, because a batch has fewer than 2^13 pairs of points, and each signature and equation has one of them.
+ */
+const RESPONSES: usize = 0
+const SIGNED: usize = WIDE
+const VALUES: usize = 2 * WIDE
+const SHARED: usize = 3 * WIDE
+
+const TOTALS = memory.data(192)
+const PRODUCT = memory.data(64)
+const NUMBER = memory.data(32)
+const P = memory.data(320)
+
+// @ts-ignore: decorator
+@inline function listAt(program: usize, list: usize): usize { return program + load<u32>(program + list) }
+// @ts-ignore: decorator
+@inline function lengthOf(program: usize, list: usize): i32 { return load<i32>(program + list, 4) }
+
+/**
+ * Reads the `sentPairs` pairs that come with each of `count` records and multiplies them by 8. A record has room for `all` pairs. Writes a flag for
+ * each record: 1 if all its coordinates belong to points on the curve. Otherwise, its pairs are some other points on the curve.
+ */
+export function readEighths(pairs: usize, flags: usize, sent: usize, count: i32, sentPairs: i32, all: i32): void {
+  for (let i = 0; i < count; i++) {
+    const own = pairs + i * all * POINT
+    const isGood = readDoubled(own, sent + i * sentPairs * 2 * AFFINE, sentPairs)
+    store<u8>(flags + i, isGood ? 1 : 0)
+    for (let k = 0; k < sentPairs; k++) {
+      if (!isGood) setNeutral(own + k * POINT)
+      double(own + k * POINT, own + k * POINT, false)
+      // Only sums need T here, because `normalise`, which follows, computes it again.
+      double(own + k * POINT, own + k * POINT, all > sentPairs)
+    }
+  }
+}
+
+/** Computes the sums of `count` records. Each is given by its first and last pair. */
+export function addSums(program: usize, pairs: usize, count: i32): void {
+  for (let record = 0; record < count; record++) {
+    const own = pairs + record * load<i32>(program, PAIRS) * POINT
+    for (let i = 0; i < lengthOf(program, SUMS); i++) {
+      const sum = listAt(program, SUMS) + 8 * i
+      const out = own + (load<i32>(program, SENT_PAIRS) + i) * POINT
+      copyPoint(out, own + load<u32>(sum) * POINT)
+      for (let k = load<u32>(sum) + 1; k <= load<u32>(sum, 4); k++) addPoint(out, out, own + k * POINT)
+    }
+  }
+}
+
+/** Whether a record contains the encodings of its points, and its scalars are reduced. `encodings` has the encodings at all places. */
+export function isWritten(program: usize, record: usize, encodings: usize): bool {
+  for (let i = 0; i < lengthOf(program, WRITTEN); i++) {
+    const written = listAt(program, WRITTEN) + 8 * i
+    if (!equalScalars(encodings + load<u32>(written) * ENCODED, record + load<u32>(written, 4))) return false
+  }
+  for (let i = 0; i < lengthOf(program, EQUATIONS); i++)
+    if (!isReducedProof(record, listAt(program, EQUATIONS) + EQUATION * i + 8)) return false
+  return isReducedProof(record, program + SIGNATURE)
+}
+
+/** Whether a challenge and a response of a record are reduced. `proof` is the address of their offsets in the program. */
+// @ts-ignore: decorator
+@inline function isReducedProof(record: usize, proof: usize): bool {
+  return isReduced(record + load<u32>(proof)) && isReduced(record + load<u32>(proof, 4))
+}
+
+/** Writes a message of a record and returns its length. `encodings` has its points, or is 0 to read them from the record. */
+export function writeMessage(
+  program: usize, message: i32, record: usize, encodings: usize, hashes: usize, out: usize,
+): i32 {
+  const start = out
+  const entry = listAt(program, MESSAGES) + 16 * message
+  const parts = program + load<u32>(entry)
+  for (let i = 0; i < load<i32>(entry, 4); i++) {
+    const part = parts + 12 * i
+    const kind = load<i32>(part)
+    const at = load<u32>(part, 4)
+    if (kind == BY_LITERAL) out = writeBytes(out, program + at, load<i32>(part, 8))
+    else if (kind == BY_POINT) {
+      writeHex(out, encodings == 0 ? record + load<u32>(part, 8) : encodings + at * ENCODED)
+      out += POINT_TEXT
+    } else if (kind == BY_SCALAR) out = writeDecimal(out, record + at)
+    else {
+      writeBase64(out, hashes + at * ENCODED)
+      out += HASH_TEXT
+    }
+  }
+  return (out - start) as i32
+}
+
+/** Reads the values of a message unchecked: the caller writes it again and compares. The memory at `text` has room for the longest message. */
+export function readMessage(program: usize, message: i32, record: usize, text: usize): void {
+  const entry = listAt(program, MESSAGES) + 16 * message
+  const parts = program + load<u32>(entry)
+  for (let i = 0; i < load<i32>(entry, 4); i++) {
+    const part = parts + 12 * i
+    const kind = load<i32>(part)
+    if (kind == BY_LITERAL) text += load<u32>(part, 8)
+    else if (kind == BY_POINT) {
+      readHex(record + load<u32>(part, 8), text)
+      text += POINT_TEXT
+    } else if (kind == BY_SCALAR) text = readDecimal(record + load<u32>(part, 4), text)
+    else text += HASH_TEXT
+  }
+}
+
+/** Copies `count` parts of `bytes` bytes each, a multiple of 8. `list` has the offsets of each part in `out` and in `source`, 32 bits each. */
+export function copyParts(out: usize, source: usize, list: usize, count: i32, bytes: usize): void {
+  for (let i = 0; i < count; i++) {
+    const to = out + load<u32>(list + 8 * i)
+    const from = source + load<u32>(list + 8 * i, 4)
+    for (let k: usize = 0; k < bytes; k += 8) store<u64>(to + k, load<u64>(from + k))
+  }
+}
+
+export function isSameText(a: usize, b: usize, length: i32): bool {
+  let i = 0
+  for (; i + 8 <= length; i += 8) if (load<u64>(a + i) != load<u64>(b + i)) return false
+  for (; i < length; i++) if (load<u8>(a + i) != load<u8>(b + i)) return false
+  return true
+}
+
+/** Copies a literal. Most literals are a comma or a few words, for which `memory.copy` is slow. */
+function writeBytes(out: usize, bytes: usize, length: i32): usize {
+  let i = 0
+  for (; i + 8 <= length; i += 8) store<u64>(out + i, load<u64>(bytes + i))
+  for (; i < length; i++) store<u8>(out + i, load<u8>(bytes + i))
+  return out + length
+}
+
+/** Whether the challenges of a message add up to its hash (32 big-endian bytes) modulo q. True if it has no challenges. */
+export function isChallenge(program: usize, message: i32, record: usize, hash: usize): bool {
+  const entry = listAt(program, MESSAGES) + 16 * message
+  const count = load<i32>(entry, 12)
+  if (count == 0) return true
+  const challenges = program + load<u32>(entry, 8)
+  clearWide(PRODUCT)
+  for (let i = 0; i < count; i++) addScalar(PRODUCT, record + load<u32>(challenges + 4 * i))
+  reduce(NUMBER, PRODUCT)
+  clearWide(PRODUCT)
+  for (let i: usize = 0; i < 32; i += 8) store<u64>(PRODUCT + i, bswap<u64>(load<u64>(hash + 24 - i)))
+  reduce(PRODUCT, PRODUCT)
+  return equalScalars(NUMBER, PRODUCT)
+}
+
+// ---- the sums of all equations -------------------------------------------------------------------------------------
+/*
+ * There are two sums, one in each lane. Both halves of an equation about a pair have the same weight, challenge and response, so each pair has one scalar.
+ * Signatures are about single points, so those of two neighbouring records share a pair.
+ *
+ * The order of the pairs is: (g, key) and (g, g); for each two records (credential, credential) and (commitment, commitment); then the other pairs that
+ * came with each record.
+ */
+
+/** Returns the number of pairs whose lanes have separate scalars. These come first. */
+export function pairsApart(count: i32): i32 { return 2 + 2 * ((count + 1) >> 1) }
+
+/** Writes the affine addends of all pairs in this order. `pairs` has (g, key), followed by the pairs of `count` records, all with Z = 1. */
+export function arrangePairs(program: usize, addends: usize, pairs: usize, count: i32): void {
+  const sentPairs = load<i32>(program, SENT_PAIRS)
+  const all = load<i32>(program, PAIRS)
+  toAffineAddendWithT(addends, pairs)
+  spreadPoint(P, pairs, false)
+  toAffineAddendWithT(addends + AFFINE_ADDEND_WITH_T, P)
+  let others = addends + pairsApart(count) * AFFINE_ADDEND_WITH_T
+  let signatures = addends + 2 * AFFINE_ADDEND_WITH_T
+  pairs += POINT
+  for (let i = 0; i < count; i++) {
+    if ((i & 1) == 0) {
+      // If the number of records is odd, the last one is paired with itself, and the scalars of the second lane are 0.
+      const next = i + 1 < count ? pairs + all * POINT : pairs
+      spreadPoint(P, next, false)
+      blendPoint(P, pairs, P)
+      toAffineAddendWithT(signatures, P)
+      spreadPoint(P, pairs, true)
+      blendPoint(P, P, next)
+      toAffineAddendWithT(signatures + AFFINE_ADDEND_WITH_T, P)
+      signatures += 2 * AFFINE_ADDEND_WITH_T
+    }
+    for (let k = 1; k < sentPairs; k++) {
+      toAffineAddendWithT(others, pairs + k * POINT)
+      others += AFFINE_ADDEND_WITH_T
+    }
+    pairs += all * POINT
+  }
+}
+
+/**
+ * Computes a record's scalars in the sums (of its credential, of its signature's commitment, and of its other pairs) and its share in the scalars of g and
+ * the key, SHARED bytes. `weight` is the signature's weight, and `weights` has one for each equation. `wide` is scratch space with a wide number for each
+ * range.
+ */
+export function weighRecord(
+  program: usize, record: usize, weight: usize, weights: usize, scalars: usize, shared: usize, wide: usize,
+): void {
+  const signature = program + SIGNATURE
+  for (let i = 0; i < lengthOf(program, RANGES); i++) clearWide(wide + i * WIDE)
+  for (let i: usize = 0; i < SHARED; i += WIDE) clearWide(shared + i)
+  for (let k = load<i32>(program, SENT_PAIRS); k > 1; k--) clearScalar(scalars + k * SCALAR)
+  for (let i = 0; i < lengthOf(program, EQUATIONS); i++) {
+    const equation = listAt(program, EQUATIONS) + EQUATION * i
+    copyScalar(scalars + (load<u32>(equation) + 1) * SCALAR, weights)
+    addWeighted(wide + load<u32>(equation, 4) * WIDE, weights, record + load<u32>(equation, 8))
+    addWeighted(shared + RESPONSES, weights, record + load<u32>(equation, 12))
+    weights += SCALAR
+  }
+  spreadRanges(program, wide, scalars, shared + VALUES)
+  copyScalar(scalars + SCALAR, weight)
+  clearWide(PRODUCT)
+  addWeighted(PRODUCT, weight, record + load<u32>(signature))
+  reduce(scalars, PRODUCT)
+  negate(scalars)
+  addWeighted(shared + SIGNED, weight, record + load<u32>(signature, 4))
+}
+
+/** Subtracts the sum of each range from the scalars of its pairs, and adds the range's value times this sum to `values`. */
+function spreadRanges(program: usize, wide: usize, scalars: usize, values: usize): void {
+  for (let i = 0; i < lengthOf(program, RANGES); i++) {
+    const range = listAt(program, RANGES) + RANGE * i
+    reduce(NUMBER, wide + i * WIDE)
+    addProduct(values, range + 8, 1, NUMBER, 8)
+    negate(NUMBER)
+    for (let pair = load<i32>(range); pair <= load<i32>(range, 4); pair++) {
+      const scalar = scalars + (pair + 1) * SCALAR
+      clearWide(PRODUCT)
+      addScalar(PRODUCT, scalar)
+      addScalar(PRODUCT, NUMBER)
+      reduce(scalar, PRODUCT)
+    }
+  }
+}
+
+/** Writes the scalars for the sums over the selected ones of `count` records, in the order of `arrangePairs`. Those of other records are 0. */
+export function selectRecords(
+  program: usize, out: usize, scalars: usize, shared: usize, selected: usize, count: i32,
+): void {
+  const sentPairs = load<i32>(program, SENT_PAIRS)
+  const apart = pairsApart(count)
+  let others = out + 2 * apart * SCALAR
+  for (let i = 4; i < 2 * apart; i++) clearScalar(out + i * SCALAR)
+  for (let i: usize = 0; i < SHARED; i += WIDE) clearWide(TOTALS + i)
+  clearWide(PRODUCT)
+  for (let i = 0; i < count; i++) {
+    const isSelected = load<u8>(selected + i) != 0
+    const own = scalars + i * (sentPairs + 1) * SCALAR
+    for (let k = 1; k < sentPairs; k++) {
+      if (isSelected) copyScalar(others, own + (k + 1) * SCALAR)
+      else clearScalar(others)
+      others += SCALAR
+    }
+    if (!isSelected) continue
+    const signature = out + (4 + 4 * (i >> 1) + (i & 1)) * SCALAR
+    copyScalar(signature, own)
+    copyScalar(signature + 2 * SCALAR, own + SCALAR)
+    addWide(TOTALS + RESPONSES, shared + i * SHARED + RESPONSES)
+    addWide(TOTALS + VALUES, shared + i * SHARED + VALUES)
+    // Odd records are in lane b, even ones in lane a.
+    addWide(i & 1 ? TOTALS + SIGNED : PRODUCT, shared + i * SHARED + SIGNED)
+  }
+  reduce(out + SCALAR, TOTALS + RESPONSES)
+  negate(out + SCALAR)
+  addWide(PRODUCT, TOTALS + RESPONSES)
+  reduce(out, PRODUCT)
+  negate(out)
+  clearScalar(out + 2 * SCALAR)
+  reduce(NUMBER, TOTALS + SIGNED)
+  negate(NUMBER)
+  addScalar(TOTALS + VALUES, NUMBER)
+  reduce(out + 3 * SCALAR, TOTALS + VALUES)
+}

@@ -1,0 +1,250 @@
+/**
+ * An instance of the kernel and its memory. The tables of fixed pairs are at the beginning, each in its own slot. The rest is scratch memory,
+ * which each call uses from the start. Pages that were never written cost nothing.
+ */
+import { assert, fromBase64, writeSha256 } from '../../base/index.ts'
+import BINARIES from './binaries.json' with { type: 'json' }
+import type { KernelKind, WideFunctions } from './kinds.ts'
+import { MAX_KERNEL_BYTES, MAX_KEY_TABLES } from './limits.ts'
+import { allowRelaxedVectors } from './relaxed-vectors.ts'
+
+const SIZES = [
+  'point',
+  'affineAddend',
+  'field',
+  'equation',
+  'fixed',
+  'fixedScratch',
+  'stride',
+  'stepScratch',
+] as const
+type Size = (typeof SIZES)[number]
+export type KernelSizes = Readonly<Record<Size, number>>
+
+/** A list of N numbers. */
+type Numbers<N extends number, T extends readonly number[] = []> = T['length'] extends N
+  ? T
+  : Numbers<N, readonly [...T, number]>
+
+/** The functions of `assembly/index.ts`, which names the operands of those with many. Every number is an address, a count or a width. */
+export interface KernelFunctions extends Readonly<Record<`${Size}Bytes`, WebAssembly.Global>> {
+  readonly memory: WebAssembly.Memory
+  heap(): number
+  isFused(): number
+  decode(pairs: number, flags: number, source: number, count: number): void
+  encode(target: number, pairs: number, count: number): void
+  normalise(pairs: number, count: number, scratch: number): void
+  readExtended(pairs: number, source: number, count: number): void
+  writeAffine(target: number, pairs: number, count: number): void
+  addGivenApart(out: number, pair: number, a: number, b: number, isChecked: number): number
+  prepareFixed(fixed: number, pair: number, scratch: number): void
+  multiplyFixedApart(out: number, fixed: number, a: number, b: number): void
+  multiplyFirstApart(out: number, fixed: number, a: number, b: number): void
+  commitGroup(...operands: Numbers<9>): void
+  addPoint(out: number, p: number, q: number): void
+  blendPoint(out: number, first: number, second: number): void
+  copyPoint(out: number, point: number): void
+  spreadPoint(out: number, point: number, isSecond: number): void
+  setNeutral(point: number): void
+  arrangePoints(addends: number, pairs: number, count: number): void
+  sumOfMultiples(...operands: Numbers<7>): void
+  isNeutral(point: number): number
+  arrangePairs(program: number, addends: number, pairs: number, count: number): void
+  pairsApart(count: number): number
+  readEighths(...operands: Numbers<6>): void
+  addSums(program: number, pairs: number, count: number): void
+  isWritten(program: number, record: number, encodings: number): number
+  writeMessage(...operands: Numbers<6>): number
+  readMessage(program: number, message: number, record: number, text: number): void
+  copyParts(out: number, source: number, list: number, count: number, bytes: number): void
+  isSameText(a: number, b: number, length: number): number
+  isChallenge(program: number, message: number, record: number, hash: number): number
+  weighRecord(...operands: Numbers<7>): void
+  selectRecords(...operands: Numbers<6>): void
+  addMultiples(sums: number, pairs: number, count: number, scalar: number, isNegative: number): void
+  checkSubgroup(results: number, pairs: number, count: number): void
+  prepareStrides(strides: number, pair: number, count: number, scratch: number): void
+  stepKeys(keys: number, center: number, strides: number, count: number, scratch: number): void
+  insertSteps(table: number, mask: number, keys: number, count: number, first: number): void
+  nextMatch(table: number, mask: number, keys: number, count: number, cursor: number): number
+  countedMultiplications(): number
+  countedSquarings(): number
+  /** Only the wide kernel has this: a list of `Combination`s (`wide/wide.h`), and their number. */
+  combine?(list: number, count: number): void
+  /** Only the wide kernel has this, and only if Node.js offers its OpenSSL to addons. */
+  sha256?(to: number, from: number, bytes: number): void
+}
+
+/** A build in WebAssembly, or the wide kernel, which works in the memory of the fused build and replaces some of its functions. */
+export type KernelBuild = KernelKind | WideFunctions
+
+const PAGE_BYTES = 65_536
+const ALIGNMENT = 16
+
+/** One instance with its memory. It serves one computation at a time, and each begins with `release`. */
+export class KernelMemory {
+  readonly kind: KernelKind | 'wide'
+  readonly #module: WebAssembly.Module
+  readonly #build: KernelBuild
+  readonly functions: KernelFunctions
+  readonly sizes: KernelSizes
+  readonly #tables: number
+  readonly #tableCount: number
+  readonly #scratch: number
+  #top: number
+  #isLent = false
+  #bytes: Uint8Array
+  #words: BigUint64Array
+  #numbers: Uint32Array
+
+  constructor(module: WebAssembly.Module, build: KernelBuild, tables: number = MAX_KEY_TABLES + 1) {
+    this.kind = typeof build === 'string' ? build : 'wide'
+    this.#module = module
+    this.#build = build
+    const own = new WebAssembly.Instance(module, {}).exports as unknown as KernelFunctions
+    this.functions = typeof build === 'string' ? own : { ...own, ...this.#functionsOf(build) }
+    const { functions } = this
+    this.sizes = Object.fromEntries(
+      SIZES.map((size) => [size, functions[`${size}Bytes`].value]),
+    ) as KernelSizes
+    this.#tables = functions.heap()
+    this.#tableCount = tables
+    this.#scratch = this.#tables + tables * this.sizes.fixed
+    this.#top = this.#scratch
+    this.#bytes = new Uint8Array(functions.memory.buffer)
+    this.#words = new BigUint64Array(functions.memory.buffer)
+    this.#numbers = new Uint32Array(functions.memory.buffer)
+  }
+
+  /** Another instance of the same code, without tables. For work that needs much memory, which is freed when the instance is garbage-collected. */
+  sibling(): KernelMemory {
+    return new KernelMemory(this.#module, this.#build, 0)
+  }
+
+  /** The address of the slot for a fixed pair's table. Slot 0 is for the generator, the others are for keys. */
+  table(slot: number): number {
+    assert(slot >= 0 && slot < this.#tableCount, 'the slot of a table exists')
+    const at = this.#tables + slot * this.sizes.fixed
+    this.#reach(at + this.sizes.fixed)
+    return at
+  }
+
+  release(): void {
+    assert(!this.#isLent, 'the kernel computes one thing at a time')
+    this.#top = this.#scratch
+  }
+
+  /** Runs `work` with the scratch memory reserved for it. Until it ends, `release` throws. */
+  lend<T>(work: () => T): T {
+    this.release()
+    this.#isLent = true
+    try {
+      return work()
+    } finally {
+      this.#isLent = false
+    }
+  }
+
+  /** The current end of the scratch memory in use. `releaseTo` frees everything that was reserved after this call. */
+  mark(): number {
+    return this.#top
+  }
+
+  releaseTo(mark: number): void {
+    assert(mark >= this.#scratch && mark <= this.#top, 'scratch memory is freed in reverse order')
+    this.#top = mark
+  }
+
+  /** Reserves scratch memory and returns its address. It may contain old data. */
+  reserve(bytes: number): number {
+    const at = this.#top
+    this.#top = at + Math.ceil(bytes / ALIGNMENT) * ALIGNMENT
+    this.#reach(this.#top)
+    return at
+  }
+
+  put(bytes: Uint8Array): number {
+    const at = this.reserve(bytes.length)
+    this.#bytes.set(bytes, at)
+    return at
+  }
+
+  write(at: number, bytes: Uint8Array): void {
+    this.#bytes.set(bytes, at)
+  }
+
+  /** Writes a 32-bit number. The address must be a multiple of 4. */
+  writeNumber(at: number, value: number): void {
+    this.#numbers[at / 4] = value
+  }
+
+  /** Writes a scalar as 32 little-endian bytes. The address must be a multiple of 8. */
+  writeScalar(at: number, scalar: bigint): void {
+    const word = at / 8
+    this.#words[word] = scalar
+    this.#words[word + 1] = scalar >> 64n
+    this.#words[word + 2] = scalar >> 128n
+    this.#words[word + 3] = scalar >> 192n
+  }
+
+  hash(to: number, from: number, bytes: number): void {
+    if (this.functions.sha256 === undefined) writeSha256(this.#bytes, to, this.view(from, bytes))
+    else this.functions.sha256(to, from, bytes)
+  }
+
+  read(at: number, bytes: number): Uint8Array {
+    return this.#bytes.slice(at, at + bytes)
+  }
+
+  /** Returns the bytes without copying them. Valid until more memory is reserved. */
+  view(at: number, bytes: number): Uint8Array {
+    return this.#bytes.subarray(at, at + bytes)
+  }
+
+  byte(at: number): number {
+    return this.#bytes[at]!
+  }
+
+  #functionsOf(wide: WideFunctions): Partial<KernelFunctions> {
+    const inMemory = Object.entries(wide).map(([name, run]) => [
+      name,
+      (...operands: number[]) => run(this.#bytes, ...operands),
+    ])
+    return Object.fromEntries(inMemory)
+  }
+
+  #reach(end: number): void {
+    assert(end <= MAX_KERNEL_BYTES, 'the kernel uses at most MAX_KERNEL_BYTES')
+    const missing = end - this.#bytes.length
+    if (missing <= 0) return
+    const { memory } = this.functions
+    memory.grow(Math.ceil(missing / PAGE_BYTES))
+    this.#bytes = new Uint8Array(memory.buffer)
+    this.#words = new BigUint64Array(memory.buffer)
+    this.#numbers = new Uint32Array(memory.buffer)
+  }
+}
+
+function kindOf(build: KernelBuild): KernelKind {
+  return typeof build === 'string' ? build : 'fused'
+}
+
+/** Creates a new kernel; undefined if this build is unavailable. The process shares the one in `core/crypto/points.ts`. Tests pass other binaries. */
+export function createKernelMemory(
+  build: KernelBuild,
+  binary: Uint8Array | undefined = fromBase64(BINARIES[kindOf(build)]),
+): KernelMemory | undefined {
+  if (typeof WebAssembly === 'undefined') return undefined
+  assert(binary !== undefined, 'the kernel is base64')
+  const bytes = binary as Uint8Array<ArrayBuffer>
+  if (kindOf(build) === 'fused') allowRelaxedVectors()
+  if (!WebAssembly.validate(bytes)) return undefined
+  try {
+    const memory = new KernelMemory(new WebAssembly.Module(bytes), build)
+    // A relaxed multiply-add may round twice, as it does on processors without a fused one. The `fused` build does not work there.
+    return memory.functions.isFused() === 0 ? undefined : memory
+  } catch {
+    // The page's policy forbids it, or the code is too large for this browser thread.
+    return undefined
+  }
+}

@@ -1,0 +1,33 @@
+/**
+ * Loads the wide kernel (`wide/wide.h`), an addon in C that the build puts next to the program if it finds a compiler. It changes the speed only. Without
+ * the file, or on a processor without its instructions, WebAssembly computes the same.
+ */
+import type { WideFunctions } from './kinds.ts'
+import { commitWide } from './wide-commitments.ts'
+import { combinesRightly } from './wide-self-test.ts'
+
+/** `commit` and its self-test come with the functions, so that pages do not load their code. */
+export interface WideKernel {
+  readonly functions: WideFunctions
+  readonly commit: typeof commitWide
+  readonly combinesRightly: typeof combinesRightly
+}
+
+export const WIDE_KERNEL_FILE = 'wide-kernel.linux-x64.node'
+
+/** Returns undefined if the file is missing, or does not run on this system or processor. */
+export function loadWideKernel(path?: string): WideKernel | undefined {
+  // biome-ignore lint/style/noRestrictedGlobals: as in `core/crypto/openssl.ts`, what is done here changes speed only
+  const node = typeof process === 'object' ? process : undefined
+  if (node === undefined) return undefined
+  const addon: { exports: Partial<WideFunctions> } = { exports: {} }
+  try {
+    if (path === undefined && (node.platform !== 'linux' || node.arch !== 'x64')) return undefined
+    const { fileURLToPath } = node.getBuiltinModule('node:url')
+    node.dlopen(addon, path ?? fileURLToPath(new URL(WIDE_KERNEL_FILE, import.meta.url)))
+  } catch {
+    return undefined
+  }
+  const functions = addon.exports as WideFunctions
+  return 'combine' in addon.exports ? { functions, commit: commitWide, combinesRightly } : undefined
+}

@@ -1,0 +1,61 @@
+/**
+ * OpenSSL's Ed25519, if it is available. `process.getBuiltinModule` finds Node.js' built-in modules without an import, which would fail in a
+ * browser. There, noble signs, and `signatures.ts` verifies.
+ *
+ * In the pure folders, only this file, `core/base/sha256.ts`, and `relaxed-vectors.ts` and `wide-kernel.ts` in `core/crypto/kernel` use modules of Node.js, and
+ * this changes the speed only. Signing by RFC 8032 is deterministic. Signatures are verified after `isStrictSignature`, and then OpenSSL and `verifyEquation` in
+ * `signatures.ts` give the same answer for every input.
+ */
+import { concat, fromHex, toHex } from '../base/index.ts'
+import { REMEMBERED_KEYS } from './limits.ts'
+
+export interface Openssl {
+  /** Whether [S]B - [k]A encodes to R. The result is valid only after `isStrictSignature`. */
+  readonly verifyEquation: (message: Uint8Array, signature: Uint8Array, publicKey: Uint8Array) => boolean
+  /** Imports a 32-byte private key once and returns a function that signs with it. */
+  readonly signerOf: (privateKey: Uint8Array) => (message: Uint8Array) => Uint8Array
+  readonly publicKeyOf: (privateKey: Uint8Array) => Uint8Array
+}
+
+export const OPENSSL: Openssl | undefined = findOpenssl()
+
+/** The bytes that RFC 8410 puts before the 32 bytes of a public key and of a private key. */
+const SPKI_PREFIX = fromHex('302a300506032b6570032100')!
+const PKCS8_PREFIX = fromHex('302e020100300506032b657004220420')!
+
+function findOpenssl(): Openssl | undefined {
+  // biome-ignore lint/style/noRestrictedGlobals: see the head of this file
+  const builtin = typeof process === 'object' ? process.getBuiltinModule?.('node:crypto') : undefined
+  if (builtin === undefined) return undefined
+  type Key = ReturnType<typeof builtin.createPublicKey>
+  /** Imported keys by their hexadecimal text. When the map is full, it is cleared. This affects speed only. */
+  const remembered = new Map<string, Key>()
+  const keyOf = (publicKey: Uint8Array): Key => {
+    const name = toHex(publicKey)
+    const known = remembered.get(name)
+    if (known !== undefined) return known
+    const der = concat(SPKI_PREFIX, publicKey) as Buffer
+    const key = builtin.createPublicKey({ key: der, format: 'der', type: 'spki' })
+    if (remembered.size >= REMEMBERED_KEYS) remembered.clear()
+    remembered.set(name, key)
+    return key
+  }
+  const privateKeyOf = (privateKey: Uint8Array): Key => {
+    const der = concat(PKCS8_PREFIX, privateKey) as Buffer
+    const key = builtin.createPrivateKey({ key: der, format: 'der', type: 'pkcs8' })
+    der.fill(0)
+    return key
+  }
+  return {
+    verifyEquation: (message, signature, publicKey) =>
+      builtin.verify(null, message, keyOf(publicKey), signature),
+    publicKeyOf: (privateKey) => {
+      const der = builtin.createPublicKey(privateKeyOf(privateKey)).export({ format: 'der', type: 'spki' })
+      return Uint8Array.from(der.subarray(SPKI_PREFIX.length))
+    },
+    signerOf: (privateKey) => {
+      const key = privateKeyOf(privateKey)
+      return (message) => Uint8Array.from(builtin.sign(null, message, key))
+    },
+  }
+}

@@ -1,0 +1,170 @@
+/**
+ * An exchange of tickets for credentials that nobody can link to a voter's name. It is an election of its own, held before the election whose roll it makes.
+ *
+ * The roll of the exchange has tickets, and registrars know whose they are. Its only question is "your public credential?". Each ballot is signed with a ticket and
+ * encrypts a credential that only the voter's device knows, as a point. The trustees shuffle the ballots, then decrypt them. What comes out is the roll of the
+ * election. Belenios has no such question, but it reads any point as some numbers, so its tools verify the archive. The numbers mean nothing.
+ *
+ * All voters of an exchange get the same weight. A large roll has several exchanges, and the ticket decides to which one it belongs. An exchange in reserve has
+ * ballots of the same voters, and counts only if the first one is abandoned. If its roll is signed, it is held in any case.
+ */
+import { bigEndian, equalBytes } from '../../base/index.ts'
+import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point, sha256 } from '../../crypto/index.ts'
+import { base58Digits } from '../credentials.ts'
+import { isUuid } from '../election.ts'
+import { parseJson } from '../json.ts'
+import { MAX_EXTRA_LENGTH, MAX_TOTAL_WEIGHT } from '../limits.ts'
+import { compareCredentials } from '../roll.ts'
+import { type AnyQuestion, isNumbers, type NumbersQuestion } from './types.ts'
+
+/** What the question of an exchange states. */
+export interface Exchange {
+  /** The id (UUID) of the election for whose roll it makes the credentials. */
+  readonly election: string
+  /** The weight of each of its voters. */
+  readonly weight: bigint
+  /** Its number, from 0, among the exchanges for the same weight. A ticket belongs to the one that {@link groupOf} names. */
+  readonly group: number
+  readonly groups: number
+  /** Whether it counts only if the exchange with the same weight and group is abandoned. */
+  readonly isReserve: boolean
+}
+
+/** Whether one exchange is the reserve of another: it has the same voters. */
+export function isReserveOf(
+  one: Exchange,
+  { isReserve, weight, group }: Pick<Exchange, 'isReserve' | 'weight' | 'group'>,
+): boolean {
+  return one.isReserve && !isReserve && one.weight === weight && one.group === group
+}
+
+/** Exchanges for one weight: 64 of them are enough for a million voters. */
+export const MAX_EXCHANGE_GROUPS = 128
+
+/** Maximum exchanges of one election, as in `core/ledger/limits.ts`. */
+const MAX_EXCHANGES = 256
+
+const TYPE = 'CredentialExchange'
+const TEXT = 'Your public credential for the election'
+const ANSWER = 'credential'
+
+/** The only question of an exchange. {@link exchangeIn} reads it. */
+export function exchangeQuestion({ election, weight, group, groups, isReserve }: Exchange): NumbersQuestion {
+  const stated = { type: TYPE, election, weight: Number(weight), group, groups, reserve: isReserve }
+  return { type: 'NonHomomorphic', question: TEXT, answers: [ANSWER], extra: JSON.stringify(stated) }
+}
+
+/** What the questions of an election state as an exchange. Undefined if it is an ordinary election. */
+export function exchangeIn(questions: readonly AnyQuestion[]): Exchange | undefined {
+  const [question, ...others] = questions
+  if (question === undefined || others.length > 0 || !isNumbers(question)) return undefined
+  const { answers, extra } = question
+  const json = extra === undefined ? undefined : parseJson(extra, MAX_EXTRA_LENGTH)
+  if (answers.length !== 1 || typeof json !== 'object' || json === null) return undefined
+  const { type, election, weight, group, groups, reserve } = json as Readonly<Record<string, unknown>>
+  const isKnown =
+    type === TYPE &&
+    typeof election === 'string' &&
+    isUuid(election) &&
+    isWithin(weight, 1, Number(MAX_TOTAL_WEIGHT)) &&
+    isWithin(groups, 1, MAX_EXCHANGE_GROUPS) &&
+    isWithin(group, 0, groups - 1) &&
+    typeof reserve === 'boolean'
+  return isKnown ? { election, weight: BigInt(weight), group, groups, isReserve: reserve } : undefined
+}
+
+function isWithin(value: unknown, from: number, to: number): value is number {
+  return Number.isSafeInteger(value) && Number(value) >= from && Number(value) <= to
+}
+
+/** Characters of an exchange's uuid: 128 bits. */
+const UUID_LENGTH = 22
+
+/** The uuid of the exchange with this number, from 0, of an election. So anybody who knows the election finds all of them, and can prove where they end. */
+export function exchangeUuid(election: string, number: number): string {
+  return base58Digits(bigEndian(sha256(`psephos/exchange/1|${election}|${number}`)), UUID_LENGTH)
+}
+
+/** Yields the uuids of an election's exchanges in order, up to the first that is not taken. */
+export function* exchangeUuidsWhile(election: string, isTaken: (uuid: string) => boolean): Generator<string> {
+  for (let number = 0; number < MAX_EXCHANGES; number++) {
+    const uuid = exchangeUuid(election, number)
+    if (!isTaken(uuid)) return
+    yield uuid
+  }
+}
+
+/**
+ * Finds the exchanges in a list of elections, each with the uuid of its election. The list must be in the
+ * order of the drafts. An exchange comes before its election, and has the same administrator. From protocol
+ * version 4 on, the ledger ensures that each such draft has the question of an exchange for that election.
+ * Only the records show which exchanges count.
+ */
+export function exchangesAmong(
+  uuids: readonly string[],
+  administrators: readonly string[] = [],
+): ReadonlyMap<string, string> {
+  const earlier = new Map<string, string | undefined>()
+  const found = new Map<string, string>()
+  for (const [i, election] of uuids.entries()) {
+    for (const uuid of exchangeUuidsWhile(election, (one) => earlier.has(one)))
+      if (earlier.get(uuid) === administrators[i]) found.set(uuid, election)
+    earlier.set(election, administrators[i])
+  }
+  return found
+}
+
+interface ListOfElections {
+  readonly elections: readonly { readonly uuid: string; readonly phase: string }[]
+  readonly administrators: readonly string[]
+  readonly hasSafeguards: boolean
+}
+
+/** So many records are read at a time. */
+const READS_AT_ONCE = 4
+
+/**
+ * Like {@link exchangesAmong}. Before protocol version 4, an administrator could hide a vote from the lists
+ * by a second draft, so there the questions decide about those that are frozen or open. `questionsOf` gives
+ * undefined if it cannot read them. Then the uuids decide about the rest, so that a silent network delays a
+ * list only once.
+ */
+export async function checkedExchangesAmong(
+  { elections, administrators, hasSafeguards }: ListOfElections,
+  questionsOf: (uuid: string) => Promise<readonly AnyQuestion[] | undefined>,
+): Promise<ReadonlyMap<string, string>> {
+  const uuids = elections.map(({ uuid }) => uuid)
+  const found = new Map(exchangesAmong(uuids, administrators))
+  if (hasSafeguards) return found
+  const due = elections.filter(({ uuid, phase }) => found.has(uuid) && ['frozen', 'open'].includes(phase))
+  while (due.length > 0) {
+    const some = due.splice(0, READS_AT_ONCE)
+    const read = await Promise.all(some.map(({ uuid }) => questionsOf(uuid)))
+    for (const [i, { uuid }] of some.entries()) {
+      const questions = read[i]
+      if (questions !== undefined && exchangeIn(questions)?.election !== found.get(uuid)) found.delete(uuid)
+    }
+    if (read.includes(undefined)) break
+  }
+  return found
+}
+
+/** The group to which a ticket belongs. So no registrar chooses whose credentials are shuffled together. */
+export function groupOf(ticket: Uint8Array, groups: number): number {
+  return Number(bigEndian(sha256(ticket)) % BigInt(groups))
+}
+
+/** The credential whose secret everybody knows. */
+export const NEUTRAL: Uint8Array = encodePoint(IDENTITY)
+
+/**
+ * The public credentials in the decrypted points of an exchange, in the order of a roll. A credential that was handed in twice, and the neutral element, whose
+ * secret everybody knows, are left out.
+ */
+export function exchangedCredentials(points: readonly Point[]): readonly Uint8Array[] {
+  const encoded = encodePoints(points)
+  const all = points
+    .map((_, i) => encoded.slice(i * POINT_BYTES, (i + 1) * POINT_BYTES))
+    .sort(compareCredentials)
+  return all.filter((one, i) => !equalBytes(one, NEUTRAL) && !(i > 0 && equalBytes(one, all[i - 1]!)))
+}

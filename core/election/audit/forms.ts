@@ -1,0 +1,31 @@
+/**
+ * How an audit reads what depends on the questions. Archives with homomorphic questions only are read like the ledger reads its own, and any others by
+ * `core/election/any/`.
+ */
+import type { Result } from '../../base/index.ts'
+import { type AnyResult, parseAnyDecryption, parseAnyResult, parseAnyTally } from '../any/tally-json.ts'
+import { type AnyElection, isHomomorphic } from '../any/types.ts'
+import { parsePartialDecryption } from '../decryption.ts'
+import { parseResult } from '../result.ts'
+import { parseTally } from '../tally.ts'
+import type { EncryptedTally, PartialDecryption } from '../types.ts'
+
+type Parse<T> = (json: string) => Result<T, { readonly code: string; readonly detail: string }>
+
+export interface TallyForms {
+  readonly tally: Parse<EncryptedTally>
+  readonly decryption: Parse<PartialDecryption>
+  readonly result: Parse<AnyResult>
+}
+
+/** The forms for an election, or those for homomorphic questions if the election is unknown. */
+export function formsOf(election: AnyElection | undefined): TallyForms {
+  if (election === undefined || isHomomorphic(election))
+    return { tally: parseTally, decryption: parsePartialDecryption, result: parseResult }
+  const { questions } = election
+  return {
+    tally: (json) => parseAnyTally(questions, json),
+    decryption: (json) => parseAnyDecryption(questions, json),
+    result: (json) => parseAnyResult(questions, json),
+  }
+}

@@ -1,0 +1,208 @@
+/**
+ * Blocks and headers: their bytes, their ids, and the checks that need no execution.
+ *
+ * From protocol version 2 on, a header has one more field at its end: the version. So older headers keep their bytes, and software that
+ * does not know a version can still read its number from a header that a quorum signed. Later versions keep this form.
+ */
+
+import { assert, compareBytes, equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import { POINT_BYTES } from '../../crypto/index.ts'
+import { validatorsAt } from '../governance/amendments.ts'
+import { nextRules, protocolVersionAt } from '../governance/governance.ts'
+import * as limits from '../limits.ts'
+import { rulesOf } from '../protocol-version.ts'
+import { findElection, type State, validatorsRoot } from '../state/state.ts'
+import type { Decoded } from '../transactions/decoded.ts'
+import type { Transaction } from '../transactions/transaction.ts'
+import type { Block, BlockHeader, BlockRejection } from '../types.ts'
+
+const FIELDS: ssz.Fields<Omit<BlockHeader, 'version'>> = {
+  networkId: ssz.BYTES32,
+  height: ssz.UINT64,
+  time: ssz.UINT64,
+  parent: ssz.BYTES32,
+  transactionsRoot: ssz.BYTES32,
+  stateRoot: ssz.BYTES32,
+  validatorsRoot: ssz.BYTES32,
+  nextValidatorsRoot: ssz.BYTES32,
+}
+const HEADER_BYTES = 208
+const VERSIONED_HEADER_BYTES: number = HEADER_BYTES + 2
+/** An encoded block has the offset of its transactions after the header, little-endian. The first byte of that offset tells the two forms apart. */
+const VERSIONED_OFFSET = VERSIONED_HEADER_BYTES + 4
+
+interface Form {
+  readonly headers: ssz.Codec<BlockHeader>
+  readonly blocks: ssz.Codec<Block>
+}
+function formOf(header: ssz.Schema<BlockHeader>): Form {
+  const transactions = ssz.listOf(ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES), limits.MAX_BLOCK_TRANSACTIONS)
+  return {
+    headers: ssz.codecOf(header, VERSIONED_HEADER_BYTES),
+    blocks: ssz.codecOf(ssz.container<Block>({ header, transactions }), limits.MAX_BLOCK_BYTES),
+  }
+}
+const SHORT: Form = formOf(ssz.container<Omit<BlockHeader, 'version'>>(FIELDS) as ssz.Schema<BlockHeader>)
+const VERSIONED: Form = formOf(
+  ssz.converted(
+    ssz.container<Required<BlockHeader>>({ ...FIELDS, version: ssz.UINT16 }),
+    (header) => header as Required<BlockHeader>,
+    (header) => {
+      if (header.version <= 1) throw new ssz.Unreadable(`a header that says version ${header.version}`)
+      return header
+    },
+  ),
+)
+
+function formFor({ version }: BlockHeader): Form {
+  assert(version === undefined || version > 1, 'a header of version 1 does not say so')
+  return version === undefined ? SHORT : VERSIONED
+}
+function isVersionedBlock(bytes: Uint8Array): boolean {
+  return bytes[VERSIONED_HEADER_BYTES] === VERSIONED_OFFSET
+}
+
+export const encodeBlock: ssz.Encode<Block> = (block) => formFor(block.header).blocks.encode(block)
+export const decodeBlock: ssz.Decode<Block> = (bytes) =>
+  (isVersionedBlock(bytes) ? VERSIONED : SHORT).blocks.decode(bytes)
+export const encodeHeader: ssz.Encode<BlockHeader> = (header) => formFor(header).headers.encode(header)
+export const decodeHeader: ssz.Decode<BlockHeader> = (bytes) =>
+  (bytes.length === VERSIONED_HEADER_BYTES ? VERSIONED : SHORT).headers.decode(bytes)
+export function blockId(header: BlockHeader): Uint8Array {
+  return formFor(header).headers.root(header)
+}
+
+export function decodeHeaderOf(block: Uint8Array): Result<BlockHeader, Refusal<'malformed'>> {
+  return decodeHeader(block.subarray(0, isVersionedBlock(block) ? VERSIONED_HEADER_BYTES : HEADER_BYTES))
+}
+
+/** The room left in a block. Mutable: proposers fill it, validators check with it. */
+export interface BlockRoom {
+  /** Whether a transaction fits. */
+  fits(transaction: Transaction, bytes: Uint8Array): boolean
+  /** Takes a transaction if it fits; returns whether it did. */
+  takes(transaction: Transaction, bytes: Uint8Array): boolean
+}
+
+/** The room of the block after `state`, by the rules of its protocol version. */
+export function roomAfter(state: State): BlockRoom {
+  return blockRoom(nextRules(state)?.hasSafeguards === true ? state : undefined)
+}
+
+/** With the state before the block, the work on key ceremonies is counted in full. */
+export function blockRoom(state?: State): BlockRoom {
+  /** The number of members' keys in this block, by election. */
+  const keys = new Map<string, number>()
+  const costOf = (transaction: Transaction): number =>
+    pointsOf(transaction) + (state === undefined ? 0 : ceremonyPointsOf(transaction, state, keys))
+  let count = 0
+  let bytes = limits.BLOCK_OVERHEAD_BYTES
+  let points = 0
+  const fits: BlockRoom['fits'] = (transaction, encoded) =>
+    count < limits.MAX_BLOCK_TRANSACTIONS &&
+    bytes + encoded.length + limits.TRANSACTION_OVERHEAD_BYTES <= limits.MAX_BLOCK_BYTES &&
+    points + costOf(transaction) <= limits.MAX_BLOCK_POINTS
+  const takes: BlockRoom['takes'] = (transaction, encoded) => {
+    if (!fits(transaction, encoded)) return false
+    count += 1
+    bytes += encoded.length + limits.TRANSACTION_OVERHEAD_BYTES
+    points += costOf(transaction)
+    if (transaction.kind === 'ceremonyKey') keys.set(transaction.uuid, (keys.get(transaction.uuid) ?? 0) + 1)
+    return true
+  }
+  return { fits, takes }
+}
+
+const STRIKE_POINTS: number = limits.MAX_BLOCK_POINTS / limits.MAX_STRIKES
+
+/** Bytes of a factor with its proof in a partial decryption. */
+const FACTOR_BYTES = 96
+
+/** The cost of a transaction in checked points. Every block verifies its partial decryptions again: one for two choices takes 1.5 to 2 ms. */
+function pointsOf(transaction: Transaction): number {
+  if (transaction.kind === 'partialDecryption') {
+    const factors = Math.floor(transaction.decryption.length / FACTOR_BYTES)
+    return Math.min(limits.MAX_BLOCK_POINTS, 2 * factors + 8)
+  }
+  // A later part may complete thousands of ciphertexts, whose proofs are then verified.
+  if (transaction.kind === 'mixingPart')
+    return transaction.index > 0
+      ? limits.MAX_BLOCK_POINTS
+      : Math.min(limits.MAX_BLOCK_POINTS, 8 + Math.floor(transaction.content.length / POINT_BYTES))
+  if (transaction.kind === 'ticketStrike') return transaction.tickets.length
+  if (transaction.kind === 'ticketShuffle') return 8 + Math.floor(transaction.shuffle.length / POINT_BYTES)
+  if (transaction.kind === 'ticketDecryption') {
+    const factors = Math.floor(transaction.decryption.length / FACTOR_BYTES)
+    const struck = transaction.credentials.length * STRIKE_POINTS
+    return Math.min(limits.MAX_BLOCK_POINTS, 2 * factors + 8 + struck)
+  }
+  if (transaction.kind === 'rollChunk') return transaction.entries.length
+  if (transaction.kind === 'rollStrike') return transaction.credentials.length * STRIKE_POINTS
+  if (transaction.kind !== 'ceremonyDealing') return 0
+  return 2 * transaction.shares.length + Math.floor(transaction.polynomial.length / POINT_BYTES)
+}
+
+/** The proofs and signatures in a member's key or complaint. */
+const MEMBER_POINTS = 8
+
+/**
+ * The cost of a transaction that grows with its election's ceremony. A member's key and a complaint are
+ * checked against one polynomial. The first key needs all polynomials, and so does the transaction that
+ * freezes the election: the last key, or a signature under the roll after it.
+ *
+ * `state` lacks the drafts and attempts that begin in this block, but their dealings cost more than this.
+ */
+function ceremonyPointsOf(transaction: Transaction, state: State, keys: ReadonlyMap<string, number>): number {
+  const { kind } = transaction
+  if (kind !== 'ceremonyKey' && kind !== 'ceremonyComplaint' && kind !== 'rollSignature') return 0
+  const election = findElection(state, transaction.uuid)
+  const threshold = election?.record.draft.trusteeThreshold ?? 0
+  const members = election?.ceremony.members ?? []
+  const before = members.filter(({ key }) => key !== undefined).length + (keys.get(transaction.uuid) ?? 0)
+  const own = kind === 'rollSignature' ? 0 : MEMBER_POINTS + Math.floor(threshold / 4)
+  const needsAll =
+    kind === 'ceremonyKey'
+      ? before === 0 || before + 1 === members.length
+      : kind === 'rollSignature' && before >= members.length
+  const all = needsAll ? Math.floor((members.length * threshold) / 8) : 0
+  return Math.min(limits.MAX_BLOCK_POINTS, own + all)
+}
+
+export function checkHeader(state: State, header: BlockHeader): Result<void, BlockRejection> {
+  const { head, networkId } = state
+  if (!equalBytes(header.networkId, networkId)) return refuse('wrong-network', 'of another network')
+  if (header.height !== head.height + 1)
+    return refuse('wrong-height', `height ${header.height} after ${head.height}`)
+  const version = protocolVersionAt(state, header.height)
+  if ((header.version ?? 1) !== version || rulesOf(state.release, version) === undefined)
+    return refuse('wrong-version', `version ${header.version ?? 1}, where ${version} holds`)
+  if (!equalBytes(header.parent, head.id)) return refuse('wrong-parent', 'does not continue the last block')
+  if (!Number.isSafeInteger(header.time) || header.time <= head.time)
+    return refuse('wrong-time', `time ${header.time} is not after the parent's ${head.time}`)
+  const own = validatorsRoot(validatorsAt(state, header.height))
+  const next = validatorsRoot(validatorsAt(state, header.height + 1))
+  if (!equalBytes(header.validatorsRoot, own) || !equalBytes(header.nextValidatorsRoot, next))
+    return refuse('wrong-validators-root', 'not the roots of the validators of this height and the next')
+  return ok(undefined)
+}
+
+/** Checks the limits and the order of a block's transactions: ballots come last, ascending by id (T34). */
+export function checkArrangement(
+  transactions: readonly Decoded[],
+  room: BlockRoom = blockRoom(),
+): Result<void, BlockRejection> {
+  for (const [i, next] of transactions.entries()) {
+    if (!room.takes(next.transaction, next.bytes))
+      return refuse('too-large', `transaction ${i} is one more than a block may hold`)
+    const before = transactions[i - 1]
+    if (before !== undefined && !isOrdered(before, next))
+      return refuse('wrong-order', `transaction ${i}: ballots come last, strictly ascending by id`)
+  }
+  return ok(undefined)
+}
+
+function isOrdered(before: Decoded, next: Decoded): boolean {
+  if (before.transaction.kind !== 'ballot') return true
+  return next.transaction.kind === 'ballot' && compareBytes(before.hash, next.hash) < 0
+}

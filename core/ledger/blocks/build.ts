@@ -1,0 +1,94 @@
+/** Builds the next block: the proposer's counterpart of `execute.ts`, on the same code. */
+
+import { assert, compareBytes } from '../../base/index.ts'
+import { validatorsAt } from '../governance/amendments.ts'
+import { nextRules, protocolVersionAt } from '../governance/governance.ts'
+import { type State, stateRoot, validatorsRoot } from '../state/state.ts'
+import { type Decoded, identified } from '../transactions/decoded.ts'
+import type { Rejection, Transaction } from '../transactions/transaction.ts'
+import type { Block, BlockHeader, ExecutionInputs } from '../types.ts'
+import { roomAfter } from './block.ts'
+import { admit, closeWorkspace, type Execution, finished, openWorkspace } from './execute.ts'
+import { transactionsRoot } from './transactions-root.ts'
+import { joined, type WholeBlock } from './whole-block.ts'
+
+export interface Built<B> {
+  readonly block: B
+  readonly execution: Execution
+  readonly rejected: readonly { readonly id: Uint8Array; readonly rejection: Rejection }[]
+}
+
+/** Builds a block like {@link buildWholeBlock}, from transactions without their bytes and ids. */
+export function buildBlock(
+  state: State,
+  candidates: readonly Transaction[],
+  time: number,
+  inputs: ExecutionInputs,
+): Built<Block> {
+  const built = buildWholeBlock(state, candidates.map(identified), time, inputs)
+  const { header, transactions } = built.block
+  return { ...built, block: { header, transactions: transactions.map(({ bytes }) => bytes) } }
+}
+
+/** Builds a block from the valid candidates that fit. Sorts the ballots by id, so that their order does not reveal when they arrived (T34). */
+export function buildWholeBlock(
+  state: State,
+  candidates: readonly Decoded[],
+  time: number,
+  inputs: ExecutionInputs,
+): Built<WholeBlock> {
+  assert(time > state.head.time, "a block's time is after its parent's")
+  assert(nextRules(state) !== undefined, 'nobody builds a block of a version that the release does not know')
+  const rejected: { readonly id: Uint8Array; readonly rejection: Rejection }[] = []
+  const workspace = openWorkspace(state, time, inputs)
+  const taken: Decoded[] = []
+  offer(state, candidates, (candidate) => {
+    const admitted = admit(workspace, candidate)
+    if (admitted.ok) taken.push(candidate)
+    else rejected.push({ id: candidate.hash, rejection: admitted.error })
+    return admitted.ok
+  })
+  const next = closeWorkspace(workspace)
+  const height = state.head.height + 1
+  const version = protocolVersionAt(state, height)
+  const header: BlockHeader = {
+    networkId: state.networkId,
+    height,
+    time,
+    parent: state.head.id,
+    transactionsRoot: transactionsRoot(taken.map(({ bytes }) => bytes)),
+    stateRoot: stateRoot(next),
+    validatorsRoot: validatorsRoot(validatorsAt(state, height)),
+    nextValidatorsRoot: validatorsRoot(validatorsAt(state, height + 1)),
+    ...(version === 1 ? {} : { version }),
+  }
+  return { block: joined(header, taken), execution: finished(workspace, next, header), rejected }
+}
+
+/**
+ * Offers the candidates that fit to `isAdmitted`, without duplicates and in a block's order. Rejected transactions have
+ * a room of their own, so that they do not keep valid ones out. Beyond it they use the block's, which limits the work.
+ */
+function offer(
+  state: State,
+  candidates: readonly Decoded[],
+  isAdmitted: (candidate: Decoded) => boolean,
+): void {
+  const room = roomAfter(state)
+  const roomOfRejected = roomAfter(state)
+  const seen = new Set<string>()
+  const ballots: Decoded[] = []
+  for (const candidate of candidates) {
+    const { transaction, bytes, id } = candidate
+    if (seen.has(id) || !room.fits(transaction, bytes)) continue
+    seen.add(id)
+    if (transaction.kind === 'ballot') ballots.push(candidate)
+    else if (!isAdmitted(candidate) && roomOfRejected.takes(transaction, bytes)) continue
+    room.takes(transaction, bytes)
+  }
+  for (const ballot of ballots.sort(byId)) isAdmitted(ballot)
+}
+
+function byId(a: Decoded, b: Decoded): number {
+  return compareBytes(a.hash, b.hash)
+}

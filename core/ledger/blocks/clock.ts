@@ -1,0 +1,38 @@
+/** The changes that time alone makes to an election, at the start of each block: deadlines of its ceremony, opening, closing or abandonment. */
+import { emptyTally } from '../../election/index.ts'
+import { atDeadline } from '../ceremony/ceremony.ts'
+import type { CeremonyMoment } from '../ceremony/ceremony-time.ts'
+import { closed } from '../elections/sorting.ts'
+import { atTurnEnd, newMixing } from '../mixing/mixing.ts'
+import { type ElectionState, setupHead, withRecord } from '../state/election-state.ts'
+import type { ChangeLog } from '../state/image.ts'
+import { abandoned, afterAttempt, missingParts } from '../transactions/apply.ts'
+
+/** A block's time, and the part of the time since the previous block that does not count towards deadlines. Milliseconds. */
+export interface Moment extends CeremonyMoment {
+  readonly stalledMs: number
+}
+
+/** The election at this moment. Returns the same object if nothing changes. */
+export function atTime(election: ElectionState, moment: Moment, log: ChangeLog): ElectionState {
+  const { time } = moment
+  const { phase, draft } = election.record
+  if (phase === 'draft') {
+    if (time >= draft.opensAt)
+      return abandoned(election, `not ready at its opening: ${missingParts(election)}`, log)
+    const outcome = atDeadline(draft, election.ceremony, moment)
+    return outcome.ceremony === election.ceremony ? election : afterAttempt(election, outcome, log)
+  }
+  const opened = phase === 'frozen' && time >= draft.opensAt ? open(election) : election
+  if (opened.record.phase === 'open' && time >= draft.closesAt) return closed(opened, moment)
+  return phase === 'decrypting' ? atTurnEnd(election, moment, log) : opened
+}
+
+/** Opens the election with its Setup event. From now on its definition never changes (T12). */
+function open(election: ElectionState): ElectionState {
+  const mixing = newMixing(election)
+  return withRecord(
+    { ...election, tally: emptyTally(election.record.draft.questions) },
+    { phase: 'open', board: setupHead(election), ...(mixing && { mixing }) },
+  )
+}

@@ -1,0 +1,314 @@
+/**
+ * Executes blocks. Time comes first (openings, closings, elections that were not ready), then the transactions in order. One invalid
+ * transaction makes the whole block invalid, so every validator has verified everything on the chain itself (T09).
+ */
+import { assert, changed, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
+import { type AnyBallot, addBallots, ballotId, type WeightedBallot } from '../../election/index.ts'
+import { withGrace } from '../ceremony/ceremony-grace.ts'
+import { encodeCeremony } from '../ceremony/ceremony-ssz.ts'
+import { type CeremonyMoment, countedMs } from '../ceremony/ceremony-time.ts'
+import { newSafeguards, safeguarded } from '../elections/safeguards.ts'
+import { sorted, sortedBallots } from '../elections/sorting.ts'
+import { applyAcceptance } from '../governance/acceptance.ts'
+import { genesisAt } from '../governance/amendments.ts'
+import { convict } from '../governance/evidence.ts'
+import { applyApproval, applyMotion, beginGovernance, nextRules } from '../governance/governance.ts'
+import { MAX_BLOCK_SORTED } from '../limits.ts'
+import { applyMixingPart } from '../mixing/mixing.ts'
+import { applyRollStrike } from '../paper/paper.ts'
+import { applyPaperTotals } from '../paper/paper-totals.ts'
+import { placeOf, voterOf } from '../roll/roll.ts'
+import {
+  boardPosition,
+  countingBallot,
+  type ElectionState,
+  type Find,
+  newElection,
+  sealed,
+  type TallyChanges,
+  withRecord,
+} from '../state/election-state.ts'
+import { type ChangeLog, ceremonyKey, changeLog, headCodec, headKey, recordKey } from '../state/image.ts'
+import { encodeRecord } from '../state/record.ts'
+import { findElection, type State, stateRoot, withElection, withKeysAt } from '../state/state.ts'
+import { elementAt } from '../state/vector.ts'
+import { applyTicketDecryption, applyTicketShuffle, withDueBatches } from '../tickets/ticket-batches.ts'
+import { applyTicketStrike, awaitsTickets } from '../tickets/tickets.ts'
+import {
+  applyBallots,
+  applyCeremonyStep,
+  applyDecryption,
+  applyRollChunk,
+  applyRollSignature,
+  type CastBallot,
+} from '../transactions/apply.ts'
+import { checkBallotRate, recentBallotsOf, withRecent } from '../transactions/ballot-rate.ts'
+import { checkIn, checkRoom } from '../transactions/check.ts'
+import type { Decoded } from '../transactions/decoded.ts'
+import type { Checked, Rejection, Transaction } from '../transactions/transaction.ts'
+import { dependsOnState, verifyIn } from '../transactions/verify.ts'
+import type { Block, BlockHeader, BlockRejection, Change, ExecutionInputs } from '../types.ts'
+import { blockId, checkArrangement, checkHeader, roomAfter } from './block.ts'
+import { atTime } from './clock.ts'
+import { type WholeBlock, withDecoded } from './whole-block.ts'
+
+export interface Execution {
+  readonly state: State
+  readonly changes: readonly Change[]
+}
+
+/** The ballots of one election in a block, and their number by the voter's place on the roll. */
+interface Cast {
+  readonly ballots: CastBallot[]
+  readonly counts: Map<number, number>
+}
+
+/** A block during its execution. Mutable; discarded afterwards. */
+export interface Workspace {
+  readonly moment: CeremonyMoment
+  readonly inputs: ExecutionInputs
+  /** Whether the rules of protocol version 4 apply to this block. */
+  readonly hasSafeguards: boolean
+  /** The state before the block, plus the elections, convictions and governance changes of this block so far. */
+  state: State
+  /** Elections that this block has changed, by index; they are newer than those in `state`. */
+  readonly touched: Map<number, ElectionState>
+  /** This block's ballots by election, in the block's order. They come last in the block and are appended to the board together at its end. */
+  readonly cast: Map<number, Cast>
+  /** Pending changes to the tallies, by election. They are applied together at the end of the block, because that is cheaper. */
+  readonly counted: Map<number, WeightedBallot[]>
+  readonly log: ChangeLog
+}
+
+/** Begins the execution of a block at `time` and makes all changes that depend on time alone. */
+export function openWorkspace(state: State, time: number, inputs: ExecutionInputs): Workspace {
+  const log = changeLog()
+  const { parameters } = genesisAt(state, state.head.height + 1)
+  const rules = nextRules(state)
+  const hasSafeguards = rules?.hasSafeguards === true
+  const moment = { time, ...(rules?.hasLeastSteps === true ? { bounds: parameters } : {}) }
+  const workspace: Workspace = {
+    moment,
+    inputs,
+    hasSafeguards,
+    // The state root commits to the office holders at the height after this block's.
+    state: withKeysAt(beginGovernance(state, log), state.head.height + 2),
+    touched: new Map(),
+    cast: new Map(),
+    counted: new Map(),
+    log,
+  }
+  const stalledMs = Math.max(0, time - state.head.time - countedMs(parameters))
+  let room = MAX_BLOCK_SORTED
+  for (const index of state.inside.live) {
+    const before = elementAt(state.inside.elections, index)
+    const isClosing = time >= before.record.draft.closesAt
+    const current = hasSafeguards ? safeguarded(before) : before
+    const batched = withDueBatches(current, isClosing, (uuid) => findElection(state, uuid), workspace.log)
+    let after = atTime(batched, { ...moment, stalledMs }, workspace.log)
+    if (after.record.phase === 'sorting' && !awaitsTickets(after.record) && room > 0) {
+      const begun = sortedBallots(after.record)
+      after = sorted(after, room, moment)
+      room -= sortedBallots(after.record) - begun
+    }
+    if (after !== before) workspace.touched.set(index, after)
+  }
+  return workspace
+}
+
+function finder(workspace: Workspace): Find {
+  return (uuid) => {
+    const election = findElection(workspace.state, uuid)
+    return election === undefined ? undefined : (workspace.touched.get(election.index) ?? election)
+  }
+}
+
+/** Checks, verifies and applies one transaction. A refused transaction does not change the workspace. */
+export function admit(workspace: Workspace, { transaction, id, hash, accelerator }: Decoded): Checked {
+  const find = finder(workspace)
+  const checked = checkIn(workspace.state, find, transaction, workspace.moment.time, workspace.hasSafeguards)
+  if (!checked.ok) return checked
+  const isVerified = !dependsOnState(transaction.kind) && workspace.inputs.isVerified(id)
+  const verified = isVerified ? checked : verifyIn(workspace.state, find, transaction)
+  if (!verified.ok) return verified
+  if (transaction.kind === 'ballot')
+    return cast(workspace, find, { ballot: transaction.ballot, hash, id, accelerator })
+  assert(workspace.cast.size === 0, "a block's ballots come last")
+  return apply(workspace, find, transaction, hash)
+}
+
+function apply(
+  workspace: Workspace,
+  find: Find,
+  transaction: Exclude<Transaction, { kind: 'ballot' }>,
+  id: Uint8Array,
+): Checked {
+  const { state, log, moment, hasSafeguards } = workspace
+  const { kind } = transaction
+  const become = (next: State): Checked => {
+    workspace.state = next
+    return ok(undefined)
+  }
+  if (kind === 'draft') {
+    const index = state.inside.elections.length
+    const { draft, administrator } = transaction
+    const drafted = newElection(index, draft, administrator, moment)
+    const election = sealed(
+      hasSafeguards ? withRecord(drafted, { safeguards: newSafeguards(draft, moment.time) }) : drafted,
+    )
+    workspace.touched.set(index, election)
+    log.put(ceremonyKey(index), encodeCeremony(election.ceremony))
+    return become(withElection(state, election))
+  }
+  if (kind === 'evidence') return become(convict(state, transaction, id, log))
+  if (kind === 'motion') return become(applyMotion(state, transaction, id, log))
+  if (kind === 'approval') return become(applyApproval(state, transaction, log))
+  if (kind === 'acceptance') return become(applyAcceptance(state, transaction, log))
+  const found = find(transaction.uuid)
+  assert(found !== undefined, 'a checked transaction belongs to an election')
+  const election = hasSafeguards ? safeguarded(found) : found
+  const applied = ((): Result<ElectionState, Rejection> => {
+    if (kind === 'rollChunk') return applyRollChunk(election, transaction, log)
+    if (kind === 'rollSignature') return applyRollSignature(election, transaction, log)
+    if (kind === 'rollStrike')
+      return applyRollStrike(election, transaction, tallyOf(workspace, election), log)
+    if (kind === 'ticketStrike') return ok(applyTicketStrike(election, transaction, id, find, log))
+    if (kind === 'ticketShuffle') return ok(applyTicketShuffle(election, transaction, id, find))
+    if (kind === 'ticketDecryption')
+      return ok(applyTicketDecryption(election, transaction, find, tallyOf(workspace, election), log))
+    if (kind === 'paperTotals') return ok(applyPaperTotals(election, transaction))
+    if (kind === 'partialDecryption') return applyDecryption(election, transaction)
+    if (kind === 'mixingPart') return ok(applyMixingPart(election, transaction, moment, log))
+    const stepped = applyCeremonyStep(election, transaction, { id, moment, log })
+    return stepped.ok ? ok(withGrace(stepped.value, find, moment)) : stepped
+  })()
+  if (!applied.ok) return applied
+  workspace.touched.set(election.index, applied.value)
+  return ok(undefined)
+}
+
+/** Accepts a ballot. Only the numbers of ballots matter to later transactions in the block. */
+function cast(workspace: Workspace, find: Find, one: CastBallot): Checked {
+  const election = find(one.ballot.uuid)
+  const place = election?.roll && voterOf(election.roll, one.ballot)
+  assert(election !== undefined && place !== undefined, "a checked ballot's credential is on a roll")
+  const block: Cast = workspace.cast.get(election.index) ?? { ballots: [], counts: new Map() }
+  const room = checkRoom(election.ballots.length + block.ballots.length)
+  if (!room.ok) return room
+  const own = block.counts.get(place) ?? 0
+  if (own > 0 && workspace.hasSafeguards) {
+    const rate = checkBallotRate(own + recentBallotsOf(election.recent, place, workspace.moment.time))
+    if (!rate.ok) return rate
+  }
+  block.ballots.push(one)
+  block.counts.set(place, own + 1)
+  workspace.cast.set(election.index, block)
+  workspace.touched.set(election.index, election)
+  return room
+}
+
+/** Appends the block's ballots of an election to its board. */
+function withCast(workspace: Workspace, election: ElectionState, { ballots, counts }: Cast): ElectionState {
+  const recent = withRecent(election.recent, counts, election.ballots.length, workspace.moment.time)
+  return applyBallots(changed(election, { recent }), ballots, tallyOf(workspace, election), workspace.log)
+}
+
+function tallyOf({ inputs, counted }: Workspace, { index }: ElectionState): TallyChanges {
+  const changes = counted.get(index) ?? []
+  counted.set(index, changes)
+  return {
+    add: (ballot, weight, accelerator) => void changes.push({ ballot, weight, accelerator }),
+    withdraw: (id, weight) => {
+      const ballot = inputs.ballots.get(toHex(id))
+      assert(ballot !== undefined, 'the ballots that neededBallots named are among the inputs')
+      assert(equalBytes(ballotId(ballot), id), 'a ballot among the inputs is the one it is filed as')
+      changes.push({ ballot, weight: -weight })
+    },
+  }
+}
+
+/** Ends the execution. Returns the state with all changed records up to date; its head is still the parent. */
+export function closeWorkspace(workspace: Workspace): State {
+  let { state } = workspace
+  for (const [index, election] of [...workspace.touched].sort(([a], [b]) => a - b)) {
+    const block = workspace.cast.get(index)
+    const voted = block === undefined ? election : withCast(workspace, election, block)
+    const done = sealed(tallied(voted, workspace.counted.get(index) ?? []))
+    const before = elementAt(state.inside.elections, index).ceremony
+    state = withElection(state, done)
+    workspace.log.put(recordKey(index), encodeRecord(done.record))
+    if (done.ceremony !== before) workspace.log.put(ceremonyKey(index), encodeCeremony(done.ceremony))
+  }
+  return state
+}
+
+function tallied(election: ElectionState, ballots: readonly WeightedBallot[]): ElectionState {
+  if (ballots.length === 0) return election
+  assert(election.tally !== undefined, 'an open election has a tally')
+  return { ...election, tally: addBallots(election.tally, ballots) }
+}
+
+/** Completes the execution: the state with the block as its head, and all changes to the durable image. */
+export function finished(workspace: Workspace, state: State, header: BlockHeader): Execution {
+  const head = { height: header.height, id: blockId(header), time: header.time }
+  const elections = state.inside.elections.length
+  workspace.log.put(headKey(), headCodec.encode({ ...head, stateRoot: header.stateRoot, elections }))
+  return { state: changed(state, { head }), changes: workspace.log.all() }
+}
+
+/** Executes a block like {@link executeWholeBlock}, after decoding its transactions. */
+export function executeBlock(
+  state: State,
+  block: Block,
+  inputs: ExecutionInputs,
+): Result<Execution, BlockRejection> {
+  const whole = withDecoded(block)
+  return whole.ok ? executeWholeBlock(state, whole.value, inputs) : whole
+}
+
+export function executeWholeBlock(
+  state: State,
+  { header, transactions }: WholeBlock,
+  inputs: ExecutionInputs,
+): Result<Execution, BlockRejection> {
+  const checked = checkHeader(state, header)
+  if (!checked.ok) return checked
+  const arranged = checkArrangement(transactions, roomAfter(state))
+  if (!arranged.ok) return arranged
+  const workspace = openWorkspace(state, header.time, inputs)
+  for (const [i, decoded] of transactions.entries()) {
+    const admitted = admit(workspace, decoded)
+    if (!admitted.ok) {
+      const { code, detail } = admitted.error
+      return refuse(
+        'rejected-transaction',
+        `transaction ${i} (${decoded.transaction.kind} ${decoded.id}): ${code}: ${detail}`,
+      )
+    }
+  }
+  const next = closeWorkspace(workspace)
+  if (!equalBytes(stateRoot(next), header.stateRoot))
+    return refuse('wrong-state-root', `execution gives ${toHex(stateRoot(next))}`)
+  return ok(finished(workspace, next, header))
+}
+
+/** Ids of the ballots that these transactions would replace, or whose voters they would strike off. Execution must subtract them from the tally. */
+export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
+  const needed = new Map<string, Uint8Array>()
+  const need = (election: ElectionState, place: number | undefined, ballot?: AnyBallot): void => {
+    const id = place === undefined ? undefined : countingBallot(election, place)
+    if (id === undefined) return
+    // A ballot that is on the board is refused. Loading for it would let a proposer waste many reads.
+    if (ballot === undefined || boardPosition(election, ballotId(ballot)) === undefined)
+      needed.set(toHex(id), id)
+  }
+  for (const transaction of transactions) {
+    if (transaction.kind !== 'ballot' && !('credentials' in transaction)) continue
+    const isBallot = transaction.kind === 'ballot'
+    const election = findElection(state, isBallot ? transaction.ballot.uuid : transaction.uuid)
+    if (election?.roll === undefined) continue
+    if (isBallot) need(election, voterOf(election.roll, transaction.ballot), transaction.ballot)
+    else for (const credential of transaction.credentials) need(election, placeOf(election.roll, credential))
+  }
+  return [...needed.values()]
+}

@@ -1,0 +1,71 @@
+/**
+ * The form in which a block travels between nodes that already have most of its transactions. It is encoded like any block, but an id may
+ * take the place of a transaction. An element of 32 bytes is an id, because no transaction is that short. Validators sign only the header,
+ * which commits to the transactions themselves. So a referring block proves nothing until `resolve` has inserted the transactions and
+ * compared them with the header.
+ */
+import { assert, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+import { SIGNATURE_BYTES } from '../../crypto/index.ts'
+import { EVIDENCE_BODY_BYTES } from '../limits.ts'
+import { type Decoded, decodeWithId } from '../transactions/decoded.ts'
+import type { BlockHeader, BlockRejection } from '../types.ts'
+import { blockId, decodeBlock, encodeBlock } from './block.ts'
+import { type WholeBlock, wholeBlock } from './whole-block.ts'
+
+const ID_BYTES = 32
+/** Size of the fixed part with which a ballot begins. Evidence has a fixed size; all other transactions begin with a signature. */
+const FIXED_BALLOT_BYTES = 136
+assert(
+  Math.min(SIGNATURE_BYTES, FIXED_BALLOT_BYTES, EVIDENCE_BODY_BYTES) > ID_BYTES,
+  'no transaction is as short as an id',
+)
+
+export interface ReferringBlock {
+  readonly id: string
+  readonly header: BlockHeader
+  /** In the block's order: a transaction, or its id in hexadecimal. */
+  readonly items: readonly (Decoded | string)[]
+}
+
+export function encodeReferring({ header, transactions }: WholeBlock): Uint8Array {
+  return encodeBlock({ header, transactions: transactions.map(({ hash }) => hash) })
+}
+
+/** Decodes a block from {@link encodeReferring} or from `encodeBlock`. Never throws. */
+export function decodeReferring(bytes: Uint8Array): Result<ReferringBlock, Refusal<'malformed'>> {
+  const block = decodeBlock(bytes)
+  if (!block.ok) return block
+  const { header, transactions } = block.value
+  const items: (Decoded | string)[] = []
+  for (const [index, item] of transactions.entries()) {
+    if (item.length === ID_BYTES) {
+      items.push(toHex(item))
+      continue
+    }
+    const decoded = decodeWithId(item)
+    if (!decoded.ok) return refuse('malformed', `transaction ${index}: ${decoded.error.detail}`)
+    items.push(decoded.value)
+  }
+  return ok({ id: toHex(blockId(header)), header, items })
+}
+
+/** Ids of the transactions that `find` does not return, each once. */
+export function missingFrom(
+  { items }: ReferringBlock,
+  find: (id: string) => Decoded | undefined,
+): ReadonlySet<string> {
+  return new Set(items.filter((item): item is string => typeof item === 'string' && find(item) === undefined))
+}
+
+/** Inserts the transactions into the block. `find` must return every missing one. Refused if they are not the transactions of the header. */
+export function resolve(
+  { header, items }: ReferringBlock,
+  find: (id: string) => Decoded | undefined,
+): Result<WholeBlock, BlockRejection> {
+  const transactions = items.map((item) => {
+    const found = typeof item === 'string' ? find(item) : item
+    assert(found !== undefined, 'nothing is missing of a block that is made whole')
+    return found
+  })
+  return wholeBlock(header, transactions)
+}

@@ -1,0 +1,38 @@
+/**
+ * The elections that a block acts on, for the index in a node's own database. The index maps an election's uuid to the heights of its
+ * draft, ceremony, roll, signatures and decryptions. It omits ballots, because there are too many and the board lists them. It also omits
+ * changes that time alone makes (opening, closing), because they follow from the draft and the blocks' times. The index is neither signed
+ * nor sent.
+ */
+import { ok, type Refusal, type Result, refuse, utf8 } from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import type { Transaction } from '../transactions/transaction.ts'
+import { decodeTransaction, isEncodedBallot } from '../transactions/transaction-ssz.ts'
+import { decodeBlock } from './block.ts'
+
+export function subjectOf(uuid: string): Uint8Array {
+  return sha256(utf8(uuid))
+}
+
+/** The subjects of a block's transactions, without duplicates, in the order of their first transaction. */
+export function subjectsOf(transactions: readonly Transaction[]): readonly Uint8Array[] {
+  const uuids = new Set<string>()
+  for (const transaction of transactions) {
+    if (transaction.kind === 'draft') uuids.add(transaction.draft.uuid)
+    else if ('uuid' in transaction) uuids.add(transaction.uuid)
+  }
+  return [...uuids].map(subjectOf)
+}
+
+export function subjectsOfBlock(bytes: Uint8Array): Result<readonly Uint8Array[], Refusal<'malformed'>> {
+  const block = decodeBlock(bytes)
+  if (!block.ok) return refuse('malformed', block.error.detail)
+  const acts: Transaction[] = []
+  for (const encoded of block.value.transactions) {
+    if (isEncodedBallot(encoded)) continue
+    const transaction = decodeTransaction(encoded)
+    if (!transaction.ok) return transaction
+    acts.push(transaction.value)
+  }
+  return ok(subjectsOf(acts))
+}

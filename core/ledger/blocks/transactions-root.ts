@@ -1,0 +1,75 @@
+/**
+ * The SSZ root of a block's transactions: List[ByteList[MAX_TRANSACTION_BYTES], MAX_BLOCK_TRANSACTIONS] (SimpleSerialize, "Merkleization").
+ *
+ * A small ballot takes 26 hashes, half of them with zeros on the right. The library hashes the transactions one after another, and most
+ * nodes one by one. This module hashes one level of all transactions in a block at a time. With the library's vector instructions that is
+ * three times as fast.
+ */
+import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
+import { assert } from '../../base/index.ts'
+import { MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../limits.ts'
+import { hashPair, lengthChunk, parents, ROOT_BYTES } from '../proofs/merkle.ts'
+
+/** Levels above a transaction's chunks, and levels above the transactions' roots. */
+const TRANSACTION_DEPTH = Math.log2(MAX_TRANSACTION_BYTES / ROOT_BYTES)
+const LIST_DEPTH = Math.log2(MAX_BLOCK_TRANSACTIONS)
+assert(Number.isInteger(TRANSACTION_DEPTH) && Number.isInteger(LIST_DEPTH), 'both limits are whole trees')
+
+export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Array {
+  assert(transactions.length <= MAX_BLOCK_TRANSACTIONS, 'a block holds so many transactions')
+  let nodes = rootsOf(transactions)
+  for (let level = 0; level < LIST_DEPTH; level++) nodes = parents(nodes, level)
+  const root = transactions.length === 0 ? zeroHash(LIST_DEPTH) : nodes
+  return hashPair(root, lengthChunk(transactions.length))
+}
+
+/** The roots of the transactions. Those of equal length are hashed together, because all ballots of an election have the same length. */
+function rootsOf(transactions: readonly Uint8Array[]): Uint8Array {
+  const byLength = new Map<number, number[]>()
+  for (const [place, { length }] of transactions.entries()) {
+    const places = byLength.get(length)
+    if (places === undefined) byLength.set(length, [place])
+    else places.push(place)
+  }
+  const roots = new Uint8Array(transactions.length * ROOT_BYTES)
+  for (const [length, places] of byLength) {
+    const rows = rootsOfRows(
+      places.map((place) => transactions[place]!),
+      length,
+    )
+    for (const [row, place] of places.entries())
+      roots.set(rows.subarray(row * ROOT_BYTES, (row + 1) * ROOT_BYTES), place * ROOT_BYTES)
+  }
+  return roots
+}
+
+/** The roots of transactions with the same length. Each transaction is a row of nodes, and each pass replaces all rows by their parents in place. */
+function rootsOfRows(transactions: readonly Uint8Array[], length: number): Uint8Array {
+  assert(length <= MAX_TRANSACTION_BYTES, 'a transaction has its limit')
+  const rows = transactions.length
+  let width = Math.max(1, Math.ceil(length / ROOT_BYTES))
+  const nodes = new Uint8Array(rows * (width + (width % 2)) * ROOT_BYTES)
+  for (const [row, transaction] of transactions.entries()) nodes.set(transaction, row * width * ROOT_BYTES)
+  /** Goes up one level. `neighbour` completes the last pair of a row with an odd number of nodes. */
+  const rise = (neighbour: Uint8Array): void => {
+    if (width % 2 === 1) widen(nodes, rows, width, neighbour)
+    width = Math.ceil(width / 2)
+    const above = rows * width * ROOT_BYTES
+    hashInto(nodes.subarray(0, 2 * above), nodes.subarray(0, above))
+  }
+  for (let level = 0; level < TRANSACTION_DEPTH; level++) rise(zeroHash(level))
+  rise(lengthChunk(length))
+  return nodes.subarray(0, rows * ROOT_BYTES)
+}
+
+/** Appends a node to each row. Copies word by word, because a call would take longer than copying so few bytes. */
+function widen(nodes: Uint8Array, rows: number, width: number, node: Uint8Array): void {
+  const words = new Uint32Array(nodes.buffer)
+  const last = new Uint32Array(node.slice().buffer)
+  const rowWords = width * last.length
+  for (let row = rows - 1; row >= 0; row--) {
+    const to = row * (rowWords + last.length)
+    for (let i = rowWords - 1; i >= 0; i--) words[to + i] = words[row * rowWords + i]!
+    for (let i = 0; i < last.length; i++) words[to + rowWords + i] = last[i]!
+  }
+}

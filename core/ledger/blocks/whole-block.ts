@@ -1,0 +1,82 @@
+/** A block with its decoded transactions. {@link wholeBlock} compares them with the header, so that a node does that only once. */
+import { equalBytes, ok, type Result, refuse, remembered, toHex } from '../../base/index.ts'
+import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../limits.ts'
+import { type Decoded, decodeWithId, type FindBelenios } from '../transactions/decoded.ts'
+import type { Block, BlockHeader, BlockRejection } from '../types.ts'
+import { blockId, decodeBlock, encodeBlock } from './block.ts'
+import { transactionsRoot } from './transactions-root.ts'
+
+export interface WholeBlock {
+  readonly id: string
+  readonly header: BlockHeader
+  readonly transactions: readonly Decoded[]
+  readonly bytes: Uint8Array
+}
+
+/** Builds the block from a header and its transactions, in the block's order. Refused if the header names others. */
+export function wholeBlock(
+  header: BlockHeader,
+  transactions: readonly Decoded[],
+): Result<WholeBlock, BlockRejection> {
+  const counted = checkCount(transactions)
+  if (!counted.ok) return counted
+  const encoded = transactions.map(({ bytes }) => bytes)
+  // Before any hashing, because a short message can name one large transaction thousands of times.
+  const content = encoded.reduce((sum, { length }) => sum + length, 0)
+  if (content > MAX_BLOCK_BYTES) return tooLarge(content)
+  if (!equalBytes(header.transactionsRoot, transactionsRoot(encoded)))
+    return refuse('wrong-transactions-root', 'it has not the transactions of its header')
+  const block = joined(header, transactions)
+  return block.bytes.length > MAX_BLOCK_BYTES ? tooLarge(block.bytes.length) : ok(block)
+}
+
+function tooLarge(bytes: number): Result<never, BlockRejection> {
+  return refuse('too-large', `${bytes} bytes, at most ${MAX_BLOCK_BYTES}`)
+}
+
+function checkCount({ length }: readonly unknown[]): Result<void, BlockRejection> {
+  return length <= MAX_BLOCK_TRANSACTIONS
+    ? ok(undefined)
+    : refuse('too-large', `${length} transactions, at most ${MAX_BLOCK_TRANSACTIONS}`)
+}
+
+/** Builds the block from a header that was made for these transactions, without comparing them. */
+export function joined(header: BlockHeader, transactions: readonly Decoded[]): WholeBlock {
+  const bytes = encodeBlock({ header, transactions: transactions.map((one) => one.bytes) })
+  return { id: toHex(blockId(header)), header, transactions, bytes }
+}
+
+const indexOf = remembered(
+  ({ transactions }: WholeBlock): ReadonlyMap<string, Decoded> =>
+    new Map(transactions.map((transaction) => [transaction.id, transaction])),
+)
+
+export function transactionIn(block: WholeBlock, id: string): Decoded | undefined {
+  return indexOf(block).get(id)
+}
+
+/** Decodes a block and its transactions, each by `decode`. */
+export function decodeWholeBlock(
+  bytes: Uint8Array,
+  electionBy?: FindBelenios,
+  decode: typeof decodeWithId = decodeWithId,
+): Result<WholeBlock, BlockRejection> {
+  const block = decodeBlock(bytes)
+  return block.ok ? withDecoded(block.value, electionBy, decode) : block
+}
+
+export function withDecoded(
+  block: Block,
+  electionBy?: FindBelenios,
+  decode: typeof decodeWithId = decodeWithId,
+): Result<WholeBlock, BlockRejection> {
+  const counted = checkCount(block.transactions)
+  if (!counted.ok) return counted
+  const transactions: Decoded[] = []
+  for (const [index, encoded] of block.transactions.entries()) {
+    const decoded = decode(encoded, electionBy)
+    if (!decoded.ok) return refuse('malformed', `transaction ${index}: ${decoded.error.detail}`)
+    transactions.push(decoded.value)
+  }
+  return wholeBlock(block.header, transactions)
+}

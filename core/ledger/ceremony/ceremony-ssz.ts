@@ -1,0 +1,66 @@
+/** The SSZ form of a ceremony. The election's record has its root; the durable image and answers to clients have its bytes. */
+import { remembered } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import * as limits from '../limits.ts'
+import type { Ceremony, CeremonyFaultKind } from '../types.ts'
+import { STEPS } from './ceremony-time.ts'
+
+/** The index is the number in the encoding. */
+const FAULT_KINDS: readonly CeremonyFaultKind[] = [
+  'no-certificate',
+  'no-commitment',
+  'no-dealing',
+  'no-key',
+  'bad-share',
+  'false-complaint',
+  'late-commitment',
+  'late-key',
+]
+
+const ceremonies: ssz.Codec<Ceremony> = ssz.codecOf(
+  ssz.container({
+    attempt: ssz.UINT16,
+    step: ssz.oneOf('step', STEPS),
+    deadline: ssz.UINT64,
+    members: ssz.listOf(
+      ssz.container({
+        place: ssz.UINT16,
+        certificate: ssz.optional(ssz.bytesUpTo(limits.CERTIFICATE_BYTES)),
+        commitment: ssz.optional(ssz.BYTES32),
+        dealing: ssz.optional(
+          ssz.container({
+            polynomial: ssz.bytesUpTo(limits.MAX_POLYNOMIAL_BYTES),
+            sharesRoot: ssz.BYTES32,
+            transaction: ssz.BYTES32,
+          }),
+        ),
+        key: ssz.optional(ssz.bytesUpTo(limits.MEMBER_KEY_BYTES)),
+      }),
+      limits.MAX_TRUSTEES,
+    ),
+    faults: ssz.listOf(
+      ssz.container({
+        place: ssz.UINT16,
+        attempt: ssz.UINT16,
+        kind: ssz.oneOf('kind of fault', FAULT_KINDS),
+        other: ssz.optional(ssz.UINT16),
+      }),
+      limits.MAX_TRUSTEES,
+    ),
+    mandatory: ssz.listOf(
+      ssz.container({
+        commitment: ssz.optional(ssz.BYTES32),
+        key: ssz.optional(ssz.bytesUpTo(limits.MAX_TRUSTEE_KEY_BYTES)),
+      }),
+      limits.MAX_TRUSTEES,
+    ),
+  }),
+  limits.MAX_CEREMONY_BYTES,
+)
+
+export const encodeCeremony: ssz.Encode<Ceremony> = ceremonies.encode
+
+export const decodeCeremony: ssz.Decode<Ceremony> = ceremonies.decode
+
+/** `hash_tree_root` of the ceremony. Every block with ballots asks for it. */
+export const ceremonyRoot: (ceremony: Ceremony) => Uint8Array = remembered(ceremonies.root)

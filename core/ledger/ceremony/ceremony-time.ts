@@ -1,0 +1,89 @@
+/**
+ * When the steps of a key ceremony end, by block time.
+ *
+ * In the first attempt a step gets a third of the time left until the opening. From the second attempt on, all steps that may still come
+ * share the remaining time evenly. So members that delay each step until its last moment and then fall silent, one after the other, cannot
+ * leave the honest members without time. A step lasts at most a day. A standstill of the network does not count, because no trustee is to
+ * blame for it.
+ *
+ * From protocol version 2 on, a step also has a minimum length, {@link leastStepMs}: the time that an honest trustee needs. A step never
+ * takes so long that the steps after it would get less than that. In three cases too little time is left for the remaining steps:
+ *
+ *  - A trustee was late: members of the last attempt were left out, or a mandatory trustee missed its deadline. The ceremony ends and names
+ *    the late trustees (ceremony.ts). In version 1 it continued, and the other trustees were blamed for silence in steps of less than a
+ *    second.
+ *  - The administrator drafted the election too shortly before its opening, or the network stood still. No trustee is to blame, so the
+ *    ceremony continues until the opening and leaves out no trustee for silence.
+ *  - Version 2 began during a step. That step keeps its deadline.
+ */
+import { POINT_BYTES } from '../../crypto/index.ts'
+import * as limits from '../limits.ts'
+import type { CeremonyStep, ElectionDraft, Parameters } from '../types.ts'
+
+/** The steps in order. The index of a step is its number in the encoding. */
+export const STEPS: readonly CeremonyStep[] = ['certificates', 'commitments', 'dealings', 'keys', 'done']
+/** Number of steps in an attempt, without `done`. */
+export const LAST_STEP: number = STEPS.length - 1
+
+export interface CeremonyMoment {
+  readonly time: number
+  /** The network's parameters, if the protocol version gives steps a minimum length. */
+  readonly bounds?: Parameters
+}
+
+/** The position of a step in a ceremony: its attempt and the number of members in that attempt. */
+export interface StepPlace {
+  readonly attempt: number
+  readonly step: CeremonyStep
+  readonly size: number
+}
+
+/** The longest time between two blocks that counts towards deadlines: a heartbeat and a dead proposer's round. Any longer time is a standstill. */
+export function countedMs({ heartbeatMs, roundTimeoutMs }: Parameters): number {
+  return heartbeatMs + roundTimeoutMs
+}
+
+/**
+ * The time that an honest trustee needs for a step, in milliseconds: one round to receive the block that began the step, one round to
+ * compute, a heartbeat and a dead proposer's round until the next block, and one round for each further block that the members' dealings
+ * fill. The trustee's own computation costs less than the validators' work on those blocks (docs/ceremony.md).
+ */
+export function leastStepMs(
+  { heartbeatMs, roundTimeoutMs }: Parameters,
+  { trusteeThreshold }: Pick<ElectionDraft, 'trusteeThreshold'>,
+  size: number,
+): number {
+  const points = 2 * size + limits.POLYNOMIAL_OVERHEAD_BYTES / POINT_BYTES + trusteeThreshold
+  const blocks = Math.max(1, Math.ceil(size / Math.floor(limits.MAX_BLOCK_POINTS / points)))
+  return heartbeatMs + (2 + blocks) * roundTimeoutMs
+}
+
+/** The block time at which a step ends that begins at this moment. */
+export function deadlineOf(draft: ElectionDraft, place: StepPlace, { time, bounds }: CeremonyMoment): number {
+  const { trusteeThreshold, opensAt } = draft
+  const { attempt, step, size } = place
+  const left = Math.max(0, opensAt - time)
+  const stepsOfThis = LAST_STEP - STEPS.indexOf(step)
+  const stepsOfOthers = LAST_STEP * Math.max(0, size - trusteeThreshold)
+  const parts = attempt === 1 ? limits.FIRST_ATTEMPT_FRACTION : stepsOfThis + stepsOfOthers + 1
+  const share = Math.max(1, Math.min(limits.MAX_CEREMONY_STEP_MS, Math.floor(left / parts)))
+  if (bounds === undefined) return time + share
+  const least = leastStepMs(bounds, draft, size)
+  const most = left - stepsAfter(place) * least
+  return most < least ? opensAt : time + Math.min(most, Math.max(least, share))
+}
+
+/** The number of steps after a step in its attempt. Without members, a ceremony ends with the dealings. */
+export function stepsAfter({ step, size }: Pick<StepPlace, 'step' | 'size'>): number {
+  const last = size === 0 ? 'dealings' : 'keys'
+  return Math.max(0, STEPS.indexOf(last) - STEPS.indexOf(step))
+}
+
+/** Whether this many steps with this many members can have their minimum length before the opening. Always true in protocol version 1. */
+export function areInTime(
+  draft: ElectionDraft,
+  { steps, size }: { readonly steps: number; readonly size: number },
+  { time, bounds }: CeremonyMoment,
+): boolean {
+  return bounds === undefined || draft.opensAt - time >= steps * leastStepMs(bounds, draft, size)
+}

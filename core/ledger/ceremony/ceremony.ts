@@ -1,0 +1,285 @@
+/**
+ * The threshold key ceremony as a state machine (Belenios specification 4.6, which calls it "Pedersen"), with a commitment before the
+ * reveal and with complaints that anyone can check. The trustees' daemons run it by transactions. No person takes part, and no party ever
+ * has the whole key.
+ *
+ *   certificates  every member publishes its keys for this attempt, signed and bound to group, size, threshold and its own number
+ *   commitments   every member commits to the hash of its coefficients, and every mandatory trustee to the hash of its key. So the last one
+ *                 to reveal cannot choose the key (T17), and no trustee can present another's key as its own
+ *   dealings      every member reveals its coefficients and publishes an encrypted share for each member; mandatory trustees reveal their
+ *                 keys
+ *   keys          every member checks its shares. It then publishes its public key share with a proof, or complains
+ *   done          the ledger computes the sub-key, which is the product of the constant coefficients (T16)
+ *
+ * The block with the last missing part of a step begins the next step. If members have not published their part by the deadline, in block
+ * time, the ceremony leaves them out by name, and the other members begin a new attempt with new keys. Mandatory trustees cannot be left
+ * out, so the ceremony waits for them. If all trustees are mandatory, the ceremony has only the two middle steps. A complaint ends the
+ * attempt at once. It leaves out the dealer or the accuser, depending on which of them the proof convicts (T18). If fewer members remain
+ * than the threshold, the election is abandoned. The ceremony always ends, because each attempt has fewer members than the one before.
+ *
+ * ceremony-time.ts defines when a step ends, and when too little time is left for the remaining steps.
+ * ceremony-grace.ts shortens the steps of an exchange.
+ *
+ * Differences from the specification: the commitments are new, because in version 1 of Belenios the last dealer can choose the key (4.0
+ * fixes that). Complaints are new; the trustees of Belenios stop and talk instead. Members publish no copy of the polynomial encrypted to
+ * themselves, because they do not need one here.
+ *
+ * Limit: a dealer that has seen the other members' coefficients can still fall silent, and so reject a key (docs/threat-model.md, T17).
+ */
+import { assert, concat, utf8 } from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import type { CeremonyContext } from '../../election/index.ts'
+import { allTrustees, missingDecryptions, placeOfOwner } from '../elections/trustees.ts'
+import { TRUSTEES_DEPTH } from '../limits.ts'
+import { type ListTree, listBranch, listOf, listRoot } from '../state/list-tree.ts'
+import type { CeremonyAct } from '../transactions/transaction.ts'
+import type {
+  Ceremony,
+  CeremonyFault,
+  CeremonyFaultKind,
+  CeremonyMember,
+  CeremonyStep,
+  ElectionDraft,
+  ElectionRecord,
+  MandatoryPart,
+} from '../types.ts'
+import {
+  areInTime,
+  type CeremonyMoment,
+  deadlineOf,
+  LAST_STEP,
+  leastStepMs,
+  STEPS,
+  stepsAfter,
+} from './ceremony-time.ts'
+
+/** What a step expects from a member, and the fault of a member that is silent. */
+interface StepRules {
+  readonly part: 'certificate' | 'commitment' | 'dealing' | 'key'
+  readonly silence: CeremonyFaultKind
+  /** What the step expects from mandatory trustees, and the fault of one that is too late for the next steps. */
+  readonly mandatory?: keyof MandatoryPart
+  readonly delay?: CeremonyFaultKind
+}
+const RULES: Readonly<Record<Exclude<CeremonyStep, 'done'>, StepRules>> = {
+  certificates: { part: 'certificate', silence: 'no-certificate' },
+  commitments: {
+    part: 'commitment',
+    silence: 'no-commitment',
+    mandatory: 'commitment',
+    delay: 'late-commitment',
+  },
+  dealings: { part: 'dealing', silence: 'no-dealing', mandatory: 'key', delay: 'late-key' },
+  keys: { part: 'key', silence: 'no-key' },
+}
+
+export interface CeremonyOutcome {
+  readonly ceremony: Ceremony
+  readonly failure?: string
+}
+
+export function newCeremony(draft: ElectionDraft, at: CeremonyMoment): Ceremony {
+  const mandatory = draft.mandatoryTrustees.length
+  const places = draft.trustees.map((_, i) => mandatory + i)
+  return { ...attemptOf(draft, places, 1, at), faults: [] }
+}
+
+/** Mandatory trustees have no certificates, so a ceremony without members starts with the commitments. */
+function firstStep(size: number): CeremonyStep {
+  return size === 0 ? 'commitments' : 'certificates'
+}
+
+function attemptOf(
+  draft: ElectionDraft,
+  places: readonly number[],
+  attempt: number,
+  at: CeremonyMoment,
+): Omit<Ceremony, 'faults'> {
+  const step = firstStep(places.length)
+  return {
+    attempt,
+    step,
+    deadline: deadlineOf(draft, { attempt, step, size: places.length }, at),
+    members: places.map((place) => ({ place })),
+    mandatory: draft.mandatoryTrustees.map(() => ({})),
+  }
+}
+
+/** The number of a place among the members, from 0; undefined for mandatory trustees and for trustees that were left out. */
+export function memberNumber({ members }: Ceremony, place: number): number | undefined {
+  const number = members.findIndex((member) => member.place === place)
+  return number < 0 ? undefined : number
+}
+
+export function contextOf({ trusteeThreshold }: ElectionDraft, { members }: Ceremony): CeremonyContext {
+  return { size: members.length, threshold: trusteeThreshold }
+}
+
+export function awaitedPlaces({ step, members, mandatory }: Ceremony): readonly number[] {
+  if (step === 'done') return []
+  const { part, mandatory: mandatoryPart } = RULES[step]
+  return [
+    ...mandatory.flatMap((one, place) =>
+      mandatoryPart !== undefined && one[mandatoryPart] === undefined ? [place] : [],
+    ),
+    ...members.filter((member) => member[part] === undefined).map(({ place }) => place),
+  ]
+}
+
+/** The ceremony with a trustee's publication in the present step. The last missing part begins the next step. */
+export function withPart(
+  draft: ElectionDraft,
+  ceremony: Ceremony,
+  place: number,
+  part: Omit<CeremonyMember, 'place'>,
+  moment: CeremonyMoment,
+): Ceremony {
+  const members = ceremony.members.map((member) => (member.place === place ? { ...member, ...part } : member))
+  const mandatory = ceremony.mandatory.map((one, i) => (i === place ? { ...one, ...part } : one))
+  const next: Ceremony = { ...ceremony, members, mandatory }
+  if (awaitedPlaces(next).length > 0) return next
+  const following = STEPS[STEPS.indexOf(ceremony.step) + 1]
+  assert(following !== undefined, 'nothing is published after the last step')
+  const step = following === 'keys' && members.length === 0 ? 'done' : following
+  const begun = { attempt: ceremony.attempt, step, size: members.length }
+  return { ...next, step, deadline: step === 'done' ? 0 : deadlineOf(draft, begun, moment) }
+}
+
+/** The ceremony at a block's time; the same object if nothing changes. `stalledMs` is the time since the last block that does not count. */
+export function atDeadline(
+  draft: ElectionDraft,
+  ceremony: Ceremony,
+  at: CeremonyMoment & { readonly stalledMs: number },
+): CeremonyOutcome {
+  const { step, attempt, members, mandatory } = ceremony
+  const { time, stalledMs } = at
+  if (step === 'done') return { ceremony }
+  const moved = stalledMs === 0 ? ceremony : { ...ceremony, deadline: ceremony.deadline + stalledMs }
+  if (time < moved.deadline) return { ceremony: moved }
+  const awaited = awaitedPlaces(ceremony)
+  const silent = awaited.filter((place) => place >= mandatory.length)
+  const size = members.length - silent.length
+  const steps = silent.length > 0 ? LAST_STEP : stepsAfter({ step, size })
+  const late = areInTime(draft, { steps, size }, at) ? silent : awaited
+  const faults = late.map((place) => ({
+    place,
+    attempt,
+    kind: (place < mandatory.length ? RULES[step].delay : undefined) ?? RULES[step].silence,
+  }))
+  return faults.length === 0 ? { ceremony: moved } : leaveOut(draft, moved, faults, at)
+}
+
+/** Starts a new attempt without the trustees at fault, if enough members and enough time remain. */
+export function leaveOut(
+  draft: ElectionDraft,
+  ceremony: Ceremony,
+  faults: readonly CeremonyFault[],
+  at: CeremonyMoment,
+): CeremonyOutcome {
+  assert(faults.length > 0, 'somebody is left out')
+  const out = new Set(faults.map(({ place }) => place))
+  const remaining = ceremony.members.map(({ place }) => place).filter((place) => !out.has(place))
+  const all = [...ceremony.faults, ...faults]
+  const failed = (why: string): CeremonyOutcome => ({
+    ceremony: { ...ceremony, faults: all },
+    failure: `${why}: ${all.map((fault) => faultText(draft, fault)).join('; ')}`,
+  })
+  const size = remaining.length
+  if (size < draft.trusteeThreshold)
+    return failed(
+      `the key ceremony needs ${draft.trusteeThreshold} of ${draft.trustees.length} trustees and ${size} remain`,
+    )
+  const steps = stepsAfter({ step: firstStep(size), size }) + 1
+  if (at.bounds !== undefined && !areInTime(draft, { steps, size }, at)) {
+    const [left, least] = [draft.opensAt - at.time, leastStepMs(at.bounds, draft, size)].map(
+      (ms) => `${Math.ceil(ms / 1000)} s`,
+    )
+    return failed(
+      `the key ceremony cannot end before the opening, which is in ${left}, since each step needs ${least}`,
+    )
+  }
+  const next = attemptOf(draft, remaining, ceremony.attempt + 1, at)
+  return { ceremony: { ...ceremony, ...next, faults: all } }
+}
+
+/** The reasons of abandoned elections contain these texts, so they are part of the state and must not change. */
+const FAULTS: Readonly<Record<CeremonyFaultKind, (other: string) => string>> = {
+  'no-certificate': () => 'published no certificate',
+  'no-commitment': () => 'published no commitment',
+  'no-dealing': () => 'published no dealing that opens its commitment',
+  'no-key': () => 'neither published its key share nor complained',
+  'late-commitment': () => 'published no commitment in time for the steps after it',
+  'late-key': () => 'revealed no key in time for the steps after it',
+  'bad-share': (other) => `dealt ${other} a bad share`,
+  'false-complaint': (other) => `complained falsely of ${other}`,
+}
+
+export function faultText(draft: ElectionDraft, { place, kind, other }: CeremonyFault): string {
+  const nameOf = (at: number | undefined): string => allTrustees(draft)[at ?? -1]?.name ?? 'somebody'
+  return `${nameOf(place)} ${FAULTS[kind](nameOf(other))}`
+}
+
+/** The places of the trustees that an election waits for now; empty while it waits for time, voters or registrars. */
+export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): readonly number[] {
+  if (record.phase === 'draft') return awaitedPlaces(ceremony)
+  if (record.phase !== 'decrypting') return []
+  const turn = record.mixing?.turn ?? 0
+  if (turn !== 0) return [placeOfOwner(record.draft, ceremony, turn)]
+  const { mandatory, members } = missingDecryptions(record, ceremony)
+  return [...mandatory, ...members]
+}
+
+/** Describes the present step: `step 2 of 4 (commitments)`. A ceremony of mandatory trustees alone has only the two middle steps. */
+export function stepText({ step, members }: Ceremony): string {
+  const steps = members.length === 0 ? STEPS.slice(1, 3) : STEPS.slice(0, LAST_STEP)
+  return `step ${steps.indexOf(step) + 1} of ${steps.length} (${step})`
+}
+
+/** The number of trustees that a sentence names; it only counts the rest. */
+const NAMED = 4
+
+export function missingTrusteeParts(draft: ElectionDraft, ceremony: Ceremony): readonly string[] {
+  const all = allTrustees(draft)
+  const named = (places: readonly number[]): string => {
+    const names = places.slice(0, NAMED).map((place) => all[place]?.name ?? '')
+    return `${names.join(', ')}${places.length > NAMED ? ` and ${places.length - NAMED} more` : ''}`
+  }
+  const { step, attempt } = ceremony
+  if (step === 'done') return []
+  const where = `${stepText(ceremony)}${attempt > 1 ? `, attempt ${attempt}` : ''}`
+  return [`the key ceremony waits at ${where} for ${named(awaitedPlaces(ceremony))}`]
+}
+
+const COMMITMENT_DOMAIN = utf8('psephos/ceremony-commitment/1')
+
+/** The hash by which a trustee commits to points before it reveals them. It covers the trustee's key, so that no other trustee can copy it. */
+export function commitmentTo(
+  {
+    networkId,
+    uuid,
+    attempt,
+    trustee,
+  }: { readonly networkId: Uint8Array } & Pick<CeremonyAct, 'uuid' | 'attempt' | 'trustee'>,
+  points: Uint8Array,
+): Uint8Array {
+  const uuidHash = sha256(uuid)
+  const number = Uint8Array.of(attempt & 0xff, (attempt >> 8) & 0xff)
+  return sha256(concat(COMMITMENT_DOMAIN, networkId, uuidHash, number, trustee, points))
+}
+
+function sharesList(shares: readonly Uint8Array[]): ListTree {
+  return listOf(
+    TRUSTEES_DEPTH,
+    shares.map((share) => sha256(share)),
+  )
+}
+
+/** The commitment to a dealing's encrypted shares that the state keeps: the SSZ root of the list of their SHA-256, at most 256 of them. */
+export function sharesRoot(shares: readonly Uint8Array[]): Uint8Array {
+  return listRoot(sharesList(shares))
+}
+
+/** The branch from a member's share to {@link sharesRoot}. `number` is the member's, from 0. */
+export function proveShare(shares: readonly Uint8Array[], number: number): readonly Uint8Array[] {
+  return listBranch(sharesList(shares), number)
+}

@@ -1,0 +1,52 @@
+/**
+ * An administrator's share of the network, from protocol version 4 on. Every node keeps every election in memory, and
+ * rewrites all live ones after a standstill. So an election takes *places* by its size, and an administrator has a
+ * limited number of places at a time, in a day, and over the life of the network.
+ */
+import { equalBytes, toHex } from '../../base/index.ts'
+import * as limits from '../limits.ts'
+import type { State } from '../state/state.ts'
+import { elementAt } from '../state/vector.ts'
+import type { ElectionDraft } from '../types.ts'
+import { placesOf } from './used-places.ts'
+
+const DAY_MS = 86_400_000
+
+/** Says why an administrator has no places for this draft in a block at `time`; undefined if it has. */
+export function faultOfPlaces(
+  state: State,
+  administrator: Uint8Array,
+  draft: ElectionDraft,
+  time: number,
+): string | undefined {
+  const needed = placesOf(draft)
+  if ((state.inside.usedPlaces.get(toHex(administrator)) ?? 0) + needed > limits.MAX_PLACES_EVER)
+    return 'this administrator has drafted as much as one key ever may; ask the validators to admit a new key'
+  const { own, all } = livePlaces(state, administrator)
+  const share = Math.max(limits.MIN_LIVE_SHARE, limits.LIVE_SHARE * (limits.MAX_LIVE_ELECTIONS - all))
+  if (own + needed > share)
+    return `this administrator's elections that are under way use its share of the network; wait until some have ended`
+  if (placesSince(state, administrator, time - (time % DAY_MS)) + needed > limits.MAX_PLACES_PER_DAY)
+    return 'this administrator has drafted as much as it may in one day (UTC); draft this election tomorrow'
+  return undefined
+}
+
+function livePlaces({ inside }: State, administrator: Uint8Array): { own: number; all: number } {
+  const places = { own: 0, all: 0 }
+  for (const index of inside.live) {
+    const { record } = elementAt(inside.elections, index)
+    places.all += placesOf(record.draft)
+    if (equalBytes(record.administrator, administrator)) places.own += placesOf(record.draft)
+  }
+  return places
+}
+
+function placesSince({ inside }: State, administrator: Uint8Array, since: number): number {
+  let places = 0
+  for (let index = inside.elections.length - 1; index >= 0; index--) {
+    const { record } = elementAt(inside.elections, index)
+    if ((record.safeguards?.draftedAt ?? -1) < since) break
+    if (equalBytes(record.administrator, administrator)) places += placesOf(record.draft)
+  }
+  return places
+}

@@ -1,0 +1,144 @@
+/**
+ * Exchanges of tickets (`core/election/any/exchange.ts`) as the ledger has them: ordinary elections with a shorter
+ * key ceremony (ceremony-grace.ts). Devices need the key of an exchange while its roll is still being made,
+ * and must not trust a registrar for it.
+ */
+import { equalBytes, toHex } from '../../base/index.ts'
+import { type Exchange, exchangeIn, isReserveOf } from '../../election/any/index.ts'
+import { type AnyElection, electionKey } from '../../election/index.ts'
+import { MAX_EXCHANGES } from '../limits.ts'
+import { electionOf, electionWith } from '../state/election-state.ts'
+import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../types.ts'
+import { structureFault, trusteesOf } from './trustees.ts'
+
+/**
+ * The Belenios election of a record, from the end of the key ceremony on. Undefined before that, and if the
+ * keys are useless together.
+ */
+export function preparedElection(record: ElectionRecord, ceremony: Ceremony): AnyElection | undefined {
+  const { draft, phase } = record
+  if (phase !== 'draft') return electionOf(record)
+  if (ceremony.step !== 'done' || structureFault(draft, ceremony) !== undefined) return undefined
+  return electionWith(draft, electionKey(trusteesOf(draft, ceremony)))
+}
+
+type Drafted = Pick<ElectionRecord, 'draft' | 'administrator' | 'safeguards'>
+
+/**
+ * Returns the exchanges that count for an election, each with what its question states. `numbered` has the
+ * elections with the uuids of its exchanges, in the order of their numbers.
+ *
+ * The administrator can draft further exchanges at any time, so lower numbers decide: the first exchange of a
+ * weight fixes the number of groups, and each group has one exchange and then one reserve. A later draft
+ * never changes whether an earlier one counts.
+ */
+export function countingExchanges<T extends { readonly record: Drafted }>(
+  election: Drafted,
+  numbered: readonly T[],
+): readonly (Exchange & { readonly found: T })[] {
+  const counting: (Exchange & { readonly found: T })[] = []
+  for (const found of numbered.slice(0, MAX_EXCHANGES)) {
+    // A later draft must not fill a gap, behind which the administrator has hidden further exchanges.
+    if (isDraftedAfter(found.record, election)) break
+    const stated = exchangeIn(found.record.draft.questions)
+    if (stated === undefined || exchangeFault(found.record, election) !== undefined) continue
+    if (!hasCommonTimes({ ...stated, found }, counting)) continue
+    if (!isUsableReserve({ ...stated, found }, counting)) continue
+    if (isVacant(stated, counting)) counting.push({ ...stated, found })
+  }
+  return counting
+}
+
+/** Whether the last one of these exchanges counts. `numbered` begins with number 0, and has no gap. */
+export function isLastCounting(
+  election: Drafted,
+  numbered: readonly { readonly record: Drafted }[],
+): boolean {
+  return countingExchanges(election, numbered).some(({ found }) => found === numbered.at(-1))
+}
+
+type Found = Exchange & { readonly found: { readonly record: Drafted } }
+
+/**
+ * Whether an exchange is open as long as the others of its kind. A short one would keep the voters of its
+ * weight out.
+ */
+function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]): boolean {
+  const { opensAt, closesAt } = found.record.draft
+  const first = earlier.find((other) => other.isReserve === isReserve)?.found.record.draft
+  return first === undefined || (first.opensAt === opensAt && first.closesAt === closesAt)
+}
+
+/**
+ * False for a reserve whose times keep its voters out. Earlier releases drafted reserves of any length, so
+ * those from before protocol version 4 pass.
+ */
+function isUsableReserve(exchange: Found, earlier: readonly Found[]): boolean {
+  const { record } = exchange.found
+  const first = earlier.find((other) => isReserveOf(exchange, other))
+  if (first === undefined || draftedAt(record) === 0) return true
+  return reserveFault(record.draft, first.found.record.draft) === undefined
+}
+
+type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'>
+
+/** Says why an exchange with these times cannot be the reserve of the first one; undefined if it can. */
+export function reserveFault(reserve: Times, first: Times): string | undefined {
+  if (reserve.opensAt < first.closesAt) return 'the exchange in reserve opens before the first one has closed'
+  if (2 * (reserve.closesAt - reserve.opensAt) >= first.closesAt - first.opensAt) return undefined
+  return 'the exchange in reserve is open for less than half as long as the first one'
+}
+
+/** Whether the exchanges with lower numbers leave a place for this one. */
+function isVacant(exchange: Exchange, earlier: readonly Exchange[]): boolean {
+  const ofWeight = earlier.filter(({ weight }) => weight === exchange.weight)
+  if (ofWeight.some(({ groups }) => groups !== exchange.groups)) return false
+  const ofGroup = ofWeight.filter(({ group }) => group === exchange.group)
+  return exchange.isReserve ? ofGroup.length === 1 : ofGroup.length === 0
+}
+
+/**
+ * Says why an election cannot be an exchange for another one; undefined if it can. Any administrator can
+ * draft an election that names another one. So the administrator, the trustees, who could link voters to
+ * credentials, and the registrars, who could add voters, must be the same. {@link countingExchanges} also
+ * compares exchanges with each other.
+ */
+export function exchangeFault(exchange: Drafted, election: Drafted): string | undefined {
+  const fault = exchangeFaultInVersion3(exchange, election)
+  if (fault !== undefined) return fault
+  // A later exchange would let the administrator hold up the roll, after it has seen who has enrolled.
+  if (isDraftedAfter(exchange, election)) return 'it was drafted after the election'
+  if (registrarsText(exchange.draft) === registrarsText(election.draft)) return undefined
+  return 'it has other registrars, or another number of them must sign'
+}
+
+/** The part of {@link exchangeFault} that blocks of protocol version 3 apply. It must never change. */
+export function exchangeFaultInVersion3(exchange: Drafted, election: Drafted): string | undefined {
+  const [own, other] = [exchange.draft, election.draft]
+  if (exchangeIn(own.questions)?.election !== other.uuid) return 'it is no exchange for this election'
+  if (!equalBytes(exchange.administrator, election.administrator)) return 'another administrator drafted it'
+  if (trusteesText(own) !== trusteesText(other)) return 'it has other trustees'
+  return own.closesAt < other.opensAt ? undefined : 'it closes after the election has opened'
+}
+
+/**
+ * Whether one election was drafted in a later block than another. Such a draft has no effect on the other.
+ */
+export function isDraftedAfter(one: Drafted, other: Drafted): boolean {
+  return draftedAt(one) > draftedAt(other)
+}
+
+/** Before protocol version 4 a record has no such time, which counts as the earliest. */
+function draftedAt({ safeguards }: Drafted): number {
+  return safeguards?.draftedAt ?? 0
+}
+
+function registrarsText({ registrars, registrarThreshold }: ElectionDraft): string {
+  return JSON.stringify([registrars.map(toHex).sort(), registrarThreshold])
+}
+
+function trusteesText({ mandatoryTrustees, trustees, trusteeThreshold }: ElectionDraft): string {
+  const keys = (parties: readonly Party[]): readonly string[] =>
+    parties.map(({ publicKey }) => toHex(publicKey))
+  return JSON.stringify([keys(mandatoryTrustees), keys(trustees), trusteeThreshold])
+}

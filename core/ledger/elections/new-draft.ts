@@ -1,0 +1,130 @@
+/** The rules for a new draft that depend on the state. `draft.ts` has the rules that do not. */
+import { equalBytes, ok, refuse, remembered, toHex } from '../../base/index.ts'
+import { exchangeIn, exchangeUuidsWhile } from '../../election/any/index.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
+import { genesisAt } from '../governance/amendments.ts'
+import { nextRules } from '../governance/governance.ts'
+import { isReadableName } from '../governance/measure-rules.ts'
+import * as limits from '../limits.ts'
+import type { Find } from '../state/election-state.ts'
+import { isRegistered, type State } from '../state/state.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import type { ElectionDraft, Genesis, Party } from '../types.ts'
+import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
+import { faultOfPlaces } from './draft-places.ts'
+import { electorateUuid, isPollId } from './poll.ts'
+import { allTrustees } from './trustees.ts'
+
+// The pool checks a waiting draft again and again, and these verdicts do not depend on the state.
+const depthOf = remembered(checkExtraDepth)
+const formOf = remembered(checkDraftForm)
+const olderFormOf = remembered(checkDraft)
+const exchangeOf = remembered(exchangeIn)
+const questionsFaultOf = remembered(faultOfQuestions)
+
+/** Checks a draft for a block at `time`. With `hasLimits`, the limits of protocol version 4 apply. */
+export function checkNewDraft(
+  state: State,
+  find: Find,
+  { draft, administrator }: TransactionOf<'draft'>,
+  time: number,
+  hasLimits: boolean,
+): Checked {
+  const { inside } = state
+  const rules = nextRules(state)
+  const genesis = genesisAt(state, state.head.height + 1)
+  if (!isRegistered(genesis.administrators, administrator))
+    return refuse('unknown-administrator', `no administrator has the key ${toHex(administrator)}`)
+  if (hasLimits && !depthOf(draft).ok) return depthOf(draft)
+  const checked = rules?.hasSafeguards === true ? formOf(draft) : olderFormOf(draft)
+  if (!checked.ok) return checked
+  if (rules?.hasAllQuestions !== true && draft.questions.some(isTyped))
+    return refuse('wrong-version', 'lists, rankings and grades need protocol version 2')
+  if (find(draft.uuid) !== undefined) return refuse('election-exists', `there is an election ${draft.uuid}`)
+  const stranger = draft.registrars.find((key) => !isRegistered(genesis.registrars, key))
+  if (stranger !== undefined)
+    return refuse('unknown-registrar', `no registrar has the key ${toHex(stranger)}`)
+  if (draft.opensAt <= time) return refuse('draft-invalid', 'opensAt must be in the future')
+  if (inside.elections.length >= limits.MAX_ELECTIONS || inside.live.length >= limits.MAX_LIVE_ELECTIONS)
+    return refuse('draft-invalid', 'the network has as many elections as it can hold')
+  if (!hasLimits) return ok(undefined)
+  const fault =
+    faultOfClosing(draft) ??
+    questionsFaultOf(draft) ??
+    faultOfNames(draft, genesis) ??
+    faultOfPlaces(state, administrator, draft, time) ??
+    faultOfExchanges(draft, administrator, find) ??
+    faultOfPollId(draft, find)
+  return fault === undefined ? ok(undefined) : refuse('draft-invalid', fault)
+}
+
+function isTyped(question: AnyQuestion): boolean {
+  return isLists(question) || isNumbers(question)
+}
+
+function faultOfClosing({ closesAt }: ElectionDraft): string | undefined {
+  return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
+}
+
+/** Refuses the question of an exchange beside others. Terms and results would leave out its answer. */
+function faultOfQuestions({ questions }: ElectionDraft): string | undefined {
+  const isMixed = questions.length > 1 && questions.some((one) => exchangeIn([one]) !== undefined)
+  return isMixed ? 'the question of an exchange must be the only question' : undefined
+}
+
+/**
+ * Refuses a draft that would make lists take another election for its exchange, and so hide it. This looks at
+ * the same elections as `exchangesAmong`. Those of other administrators cannot keep a draft out.
+ */
+function faultOfExchanges(draft: ElectionDraft, administrator: Uint8Array, find: Find): string | undefined {
+  for (const uuid of exchangeUuidsWhile(draft.uuid, (one) => find(one) !== undefined)) {
+    const { record } = find(uuid)!
+    if (!equalBytes(record.administrator, administrator)) continue
+    if (exchangeOf(record.draft.questions)?.election !== draft.uuid)
+      return `election ${uuid} has the uuid of an exchange for this one, but is none; choose another uuid`
+  }
+  return undefined
+}
+
+/** Refuses a draft under the id of a poll. Readers would show the poll, and never this election's result. */
+function faultOfPollId({ uuid }: ElectionDraft, find: Find): string | undefined {
+  const first = isPollId(uuid) ? find(electorateUuid(uuid, 0))?.record : undefined
+  if (first === undefined) return undefined
+  return (
+    `${uuid} could be the id of a poll, because the administrator with the key ` +
+    `${toHex(first.administrator)} has drafted election ${first.draft.uuid}; choose another uuid`
+  )
+}
+
+/** Groups the network's validators and trustees by their comparable names. */
+const institutionsOf = remembered(({ validators, trustees }: Genesis) => {
+  const byName = new Map<string, readonly Party[]>()
+  for (const party of [...validators, ...trustees]) {
+    const name = comparable(party.name)
+    byName.set(name, [...(byName.get(name) ?? []), party])
+  }
+  return byName
+})
+
+/** Refuses a trustee with the name of one of the network's validators or trustees, but with another key. */
+function faultOfNames(draft: ElectionDraft, genesis: Genesis): string | undefined {
+  const institutions = institutionsOf(genesis)
+  for (const { name, publicKey } of allTrustees(draft)) {
+    if (!isReadableName(name)) return "a trustee's name has characters that cannot be read"
+    const namesakes = institutions.get(comparable(name))
+    if (namesakes !== undefined && !isRegistered(namesakes, publicKey))
+      return (
+        `the trustee "${name}" has the name of one of the network's institutions, but another key; ` +
+        'give an outside trustee a name of its own'
+      )
+  }
+  return undefined
+}
+
+/**
+ * Drops spaces and the case of ASCII letters. Unicode's tables differ between releases of Node.js, so the
+ * ledger cannot use them. Clients tell outside trustees by their keys, whatever their names look like.
+ */
+function comparable(name: string): string {
+  return name.replaceAll(' ', '').replace(/[A-Z]/g, (letter) => letter.toLowerCase())
+}

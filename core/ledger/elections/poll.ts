@@ -1,0 +1,162 @@
+/**
+ * Polls over several electorates, which all answer the same questions. The results add up to that of the poll.
+ *
+ * Each electorate is an ordinary election with its own roll, key and result. Its uuid begins with the poll's id and ends with its number. The
+ * id is a hash over everything that the electorates have in common (network, administrator, questions, times) and over all their names. So
+ * anyone with a poll's certified records, or its archives, can verify that they belong together and that none is missing.
+ */
+import {
+  assert,
+  bigEndian,
+  concat,
+  equalBytes,
+  ok,
+  type Refusal,
+  type Result,
+  refuse,
+  toHex,
+  utf8,
+} from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import { anyQuestionsJson, base58Digits, isUuid } from '../../election/index.ts'
+import { MAX_ELECTORATES } from '../limits.ts'
+import type { ElectionDraft, ElectionRecord } from '../types.ts'
+
+/** Length of a poll's id in base58 characters: 164 bits, so that no attacker can find two polls with the same id. */
+const ID_LENGTH = 28
+const NUMBER_LENGTH = 2
+/** Separates the name of the poll from that of the electorate in an election's name. */
+const SEPARATOR = ': '
+
+export interface PollNames {
+  readonly poll: string
+  /** By the electorate's number, from 0. */
+  readonly electorates: readonly string[]
+}
+
+type Common = Pick<ElectionDraft, 'questions' | 'opensAt' | 'closesAt'>
+
+export interface IdentifiedPoll {
+  readonly id: string
+  readonly drafts: readonly ElectionDraft[]
+}
+
+/** Gives the drafts of a poll the uuids and names that identify it. All drafts must have the same questions and times, and all `names` must be different. */
+export function pollDrafts(
+  networkId: Uint8Array,
+  administrator: Uint8Array,
+  names: PollNames,
+  drafts: readonly ElectionDraft[],
+): IdentifiedPoll {
+  const [first] = drafts
+  assert(first !== undefined && drafts.length === names.electorates.length, 'each electorate has a draft')
+  assert(
+    drafts.every((draft) => isCommon(draft, first)),
+    'the elections of a poll have the same questions and times',
+  )
+  const full = names.electorates.map((name) => names.poll + SEPARATOR + name)
+  const id = pollId(networkId, administrator, first, full)
+  return {
+    id,
+    drafts: drafts.map((draft, number) => ({
+      ...draft,
+      uuid: electorateUuid(id, number),
+      name: full[number]!,
+    })),
+  }
+}
+
+export function pollFault({ electorates }: PollNames): string | undefined {
+  if (electorates.length < 2 || electorates.length > MAX_ELECTORATES)
+    return `${electorates.length} electorates, a poll has from 2 to ${MAX_ELECTORATES}`
+  const odd = electorates.find((name) => name === '' || name.includes(SEPARATOR))
+  if (odd !== undefined)
+    return `"${odd}" is no name for an electorate: it is empty, or has a colon and a blank`
+  const twice = electorates.find((name, number) => electorates.indexOf(name) !== number)
+  return twice === undefined ? undefined : `two electorates are called "${twice}"`
+}
+
+export function electorateUuid(id: string, number: number): string {
+  return id + base58Digits(BigInt(number), NUMBER_LENGTH)
+}
+
+export function pollIdIn(uuid: string): string | undefined {
+  return uuid.length === ID_LENGTH + NUMBER_LENGTH ? uuid.slice(0, ID_LENGTH) : undefined
+}
+
+/** Whether the text has the form of a poll's id. The uuid of an ordinary election may have that form too. */
+export function isPollId(text: string): boolean {
+  return text.length === ID_LENGTH && isUuid(text)
+}
+
+/**
+ * Whether the election that has a poll's id as its uuid keeps that id. It does if it was drafted before the
+ * poll was whole, so no later draft changes what an id means. The numbers are places in the network's list of
+ * elections; `election` is undefined if there is none.
+ */
+export function isIdTaken(election: number | undefined, electorates: readonly number[]): boolean {
+  return election !== undefined && electorates.some((place) => election < place)
+}
+
+/** Whether these records, by number, give the id. Then no further election is part of that poll. */
+export function givesPollId(networkId: Uint8Array, id: string, records: readonly ElectionRecord[]): boolean {
+  const [first] = records
+  const names = records.map(({ draft }) => draft.name)
+  return first !== undefined && pollId(networkId, first.administrator, first.draft, names) === id
+}
+
+/** Verifies that these records, by number, are a whole poll. Ignores further ones, because anyone can draft an election with a matching uuid. */
+export function verifyPoll(
+  networkId: Uint8Array,
+  id: string,
+  records: readonly ElectionRecord[],
+): Result<PollNames, Refusal<'no-poll'>> {
+  const [first] = records
+  if (first === undefined) return refuse('no-poll', `no poll has the id ${id}`)
+  const names: string[] = []
+  let found: readonly string[] | undefined
+  for (const record of records.slice(0, MAX_ELECTORATES)) {
+    if (!canSharePoll(record, first)) break
+    const { draft, administrator } = record
+    names.push(draft.name)
+    if (names.length > 1 && pollId(networkId, administrator, draft, names) === id) found = [...names]
+  }
+  const poll = found?.[0]?.split(SEPARATOR).slice(0, -1).join(SEPARATOR)
+  if (found === undefined || poll === undefined)
+    return refuse(
+      'no-poll',
+      `the elections whose uuids begin with ${id} are not all of a poll: one was never drafted, or not by its administrator`,
+    )
+  const electorates = found.map((name) => name.slice(poll.length + SEPARATOR.length))
+  const fault = found.every((name) => name.startsWith(poll + SEPARATOR))
+    ? pollFault({ poll, electorates })
+    : 'the names of its elections begin differently'
+  return fault === undefined ? ok({ poll, electorates }) : refuse('no-poll', `${id} is no poll: ${fault}`)
+}
+
+/** Whether two elections have the same administrator, questions and times, as those of a poll must. */
+export function canSharePoll(record: ElectionRecord, other: ElectionRecord): boolean {
+  return equalBytes(record.administrator, other.administrator) && isCommon(record.draft, other.draft)
+}
+
+function isCommon(draft: Common, other: Common): boolean {
+  return (
+    draft.opensAt === other.opensAt &&
+    draft.closesAt === other.closesAt &&
+    anyQuestionsJson(draft.questions) === anyQuestionsJson(other.questions)
+  )
+}
+
+/** The names are hashed as JSON, so that two different lists never have the same text. */
+function pollId(
+  networkId: Uint8Array,
+  administrator: Uint8Array,
+  { questions, opensAt, closesAt }: Common,
+  names: readonly string[],
+): string {
+  const facts = JSON.stringify([toHex(administrator), opensAt, closesAt, names])
+  const hash = sha256(
+    concat(utf8('psephos/poll/1'), networkId, utf8(`${facts}${anyQuestionsJson(questions)}`)),
+  )
+  return base58Digits(bigEndian(hash), ID_LENGTH)
+}

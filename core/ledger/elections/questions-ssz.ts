@@ -1,0 +1,66 @@
+/**
+ * The SSZ form of a draft's questions. Those of protocol version 1 were all homomorphic, and keep their bytes. A question of another type is its Belenios JSON,
+ * in pieces in the place of the answers. It says min 1 and max 0, which no homomorphic question can.
+ */
+import { equalBytes, utf8 } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import {
+  type AnyQuestion,
+  anyQuestionsJson,
+  isLists,
+  isNumbers,
+  type Question,
+  questionIn,
+} from '../../election/index.ts'
+import * as limits from '../limits.ts'
+
+const TEXT = ssz.textUpTo(limits.MAX_TEXT_BYTES)
+/** UTF-16 units of a piece. Each takes at most three bytes of UTF-8. */
+const PIECE_LENGTH: number = Math.floor(limits.MAX_TEXT_BYTES / 3)
+
+const WRITTEN: ssz.Schema<Question> = ssz.container({
+  question: TEXT,
+  answers: ssz.listOf(TEXT, limits.MAX_ANSWERS),
+  blank: ssz.BOOLEAN,
+  min: ssz.UINT16,
+  max: ssz.UINT16,
+})
+
+const QUESTION: ssz.Schema<AnyQuestion> = ssz.converted(WRITTEN, written, (found) => {
+  const { question, answers, blank, min, max } = found
+  if (min !== 1 || max !== 0) return found
+  const read = questionIn(answers.join(''))
+  if (read === undefined || question !== '' || blank || !isSame(written(read).answers, answers))
+    throw new ssz.Unreadable('a question is not in its only form')
+  return read
+})
+
+export const QUESTIONS: ssz.Schema<readonly AnyQuestion[]> = ssz.listOf(QUESTION, limits.MAX_QUESTIONS)
+
+function written(question: AnyQuestion): Question {
+  if (!isLists(question) && !isNumbers(question)) return question
+  return {
+    question: '',
+    answers: piecesOf(anyQuestionsJson([question]).slice(1, -1)),
+    blank: false,
+    min: 1,
+    max: 0,
+  }
+}
+
+function piecesOf(text: string): readonly string[] {
+  const pieces: string[] = []
+  for (let from = 0; from < text.length; ) {
+    const end = from + PIECE_LENGTH
+    // A character beyond the basic plane has two units, which stay together.
+    const isCut = /[\ud800-\udbff]/.test(text.charAt(end - 1))
+    const to = isCut ? end - 1 : end
+    pieces.push(text.slice(from, to))
+    from = to
+  }
+  return pieces
+}
+
+function isSame(some: readonly string[], others: readonly string[]): boolean {
+  return some.length === others.length && some.every((text, i) => equalBytes(utf8(text), utf8(others[i]!)))
+}

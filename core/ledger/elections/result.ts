@@ -1,0 +1,30 @@
+/** The result in a record. Votes that are added up stand apart from those that a counting method needs one by one. */
+import { type AnyResult, isNumbers } from '../../election/any/index.ts'
+import type { Counts } from '../../election/index.ts'
+import type { ElectionRecord } from '../types.ts'
+
+export function splitResult(result: AnyResult): { readonly counts: Counts; readonly votes: Uint8Array } {
+  const counts = result.map((row) => row.flatMap((value) => (typeof value === 'bigint' ? [value] : [])))
+  const votes = result.flat().flatMap((value) => (typeof value === 'bigint' ? [] : value))
+  return { counts, votes: Uint8Array.from(votes) }
+}
+
+/** The result as Belenios has it: counts, or for each ballot the numbers that it gave to the answers. Undefined if there is none yet. */
+export function resultOf({
+  draft,
+  result,
+  mixing,
+  voted,
+}: Pick<ElectionRecord, 'draft' | 'result' | 'mixing' | 'voted'>): AnyResult | undefined {
+  if (result === undefined) return undefined
+  const votes = mixing?.votes ?? new Uint8Array()
+  let at = 0
+  return draft.questions.map((question, i) => {
+    if (!isNumbers(question)) return result[i] ?? []
+    const { length } = question.answers
+    return Array.from({ length: voted }, () => {
+      at += length
+      return [...votes.subarray(at - length, at)]
+    })
+  })
+}

@@ -1,0 +1,67 @@
+/**
+ * The part of an election's record that protocol version 4 adds, so that one cheating party cannot change or stop the
+ * election: steps (steps.ts), proofs of decryption factors, agreed paper totals (paper-totals.ts), and what the limits
+ * on drafts and ballots count (new-draft.ts, ballot-rate.ts).
+ *
+ * An election gets it with its draft. An election that is under way gets it in the first block of version 4, and one
+ * that has ended gets it with its next statement of paper totals. So the record alone tells which rules apply.
+ */
+
+import { agreementOf } from '../paper/paper-totals.ts'
+import { type ElectionState, withRecord } from '../state/election-state.ts'
+import { NO_RECENT_BALLOTS } from '../transactions/ballot-rate.ts'
+import type { ElectionDraft, Safeguards } from '../types.ts'
+import { allTrustees } from './trustees.ts'
+
+/** Returns the safeguards of a new draft. `draftedAt` is the time of its block. */
+export function newSafeguards(draft: ElectionDraft, draftedAt: number): Safeguards {
+  return beginningAt(draft, draftedAt, 0)
+}
+
+/**
+ * Adds safeguards to an election that was drafted under an older version. Returns the same object if it has them.
+ * Transactions of older versions count as step 0, so all parties go on with step 1.
+ */
+export function safeguarded(election: ElectionState): ElectionState {
+  const { record } = election
+  if (record.safeguards !== undefined) return election
+  const agreement = agreementOf(record)
+  const safeguards = { ...beginningAt(record.draft, 0, 1), ...(agreement && { agreement }) }
+  return withRecord({ ...election, recent: NO_RECENT_BALLOTS }, { safeguards })
+}
+
+/** Changes an election's safeguards. Returns the same object if the election has none. */
+export function withSafeguards(
+  election: ElectionState,
+  change: (before: Safeguards) => Partial<Safeguards>,
+): ElectionState {
+  const before = election.record.safeguards
+  return before === undefined
+    ? election
+    : withRecord(election, { safeguards: { ...before, ...change(before) } })
+}
+
+/** Keeps the proof of a trustee's decryption factors, so that clients and auditors can verify it. */
+export function withFactorProof(
+  election: ElectionState,
+  owner: number,
+  proof: Uint8Array | undefined,
+): ElectionState {
+  if (proof === undefined) return election
+  return withSafeguards(election, ({ factorProofs }) => ({
+    factorProofs: [...factorProofs, { owner, proof }],
+  }))
+}
+
+function beginningAt(draft: ElectionDraft, draftedAt: number, step: number): Safeguards {
+  return {
+    draftedAt,
+    rollSteps: draft.registrars.map(() => step),
+    signatureSteps: draft.registrars.map(() => step),
+    mixingSteps: allTrustees(draft).map(() => step),
+    shuffleSteps: [],
+    factorProofs: [],
+    minute: 0,
+    minuteFrom: 0,
+  }
+}

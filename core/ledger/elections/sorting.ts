@@ -1,0 +1,62 @@
+/**
+ * Removes the ballots of voters struck off from the Belenios board when an election closes, because a check of the archive counts every
+ * ballot on it. The list of all ballots (`ballotsRoot`) does not change, so anyone can see which ballots the board lost.
+ *
+ * An event takes 10 to 20 microseconds, so each block sorts at most MAX_BLOCK_SORTED ballots. Until all are sorted, the phase is `sorting`. It begins with a pause
+ * while trustees still open tickets of voters who voted on paper (tickets.ts).
+ */
+import { assert } from '../../base/index.ts'
+import { nextEvent, payloadHash, sizedTallyJson } from '../../election/index.ts'
+import type { CeremonyMoment } from '../ceremony/ceremony-time.ts'
+import { mixingBegun } from '../mixing/mixing.ts'
+import { castTallyJson } from '../mixing/mixnet.ts'
+import { voterAt } from '../roll/voter-places.ts'
+import { type ElectionState, isStruckOff, setupHead, withRecord } from '../state/election-state.ts'
+import { valueAt } from '../state/list-tree.ts'
+import { awaitsTickets } from '../tickets/tickets.ts'
+import { NO_RECENT_BALLOTS } from '../transactions/ballot-rate.ts'
+import type { ElectionRecord } from '../types.ts'
+
+export function phaseAfterOpen(record: Pick<ElectionRecord, 'paper' | 'tickets'>): 'sorting' | 'decrypting' {
+  return (record.paper?.withdrawn ?? 0) > 0 || awaitsTickets(record) ? 'sorting' : 'decrypting'
+}
+
+/** Closes an open election at its closing time: completes its board, or begins to rebuild it. */
+export function closed(open: ElectionState, moment: CeremonyMoment): ElectionState {
+  const election = { ...open, recent: NO_RECENT_BALLOTS }
+  return phaseAfterOpen(election.record) === 'sorting'
+    ? withRecord(election, { phase: 'sorting', board: setupHead(election) })
+    : ended(election, moment)
+}
+
+/** The number of ballots sorted so far: those on the new board, whose Setup event has height 0, plus those left out. */
+export function sortedBallots({ phase, ballots, board, paper }: ElectionRecord): number {
+  return phase === 'sorting' ? (board?.height ?? 0) + (paper?.leftOut ?? 0) : ballots
+}
+
+/** Sorts up to `room` more ballots of the election. The last one completes the board. */
+export function sorted(election: ElectionState, room: number, moment: CeremonyMoment): ElectionState {
+  const { record, ballots, voters } = election
+  const { board, paper } = record
+  assert(board !== undefined && paper !== undefined, 'what is sorted has a board, and voters struck off')
+  let head = board
+  let { leftOut } = paper
+  const from = sortedBallots(record)
+  const upTo = Math.min(from + room, ballots.length)
+  for (let position = from; position < upTo; position++)
+    if (isStruckOff(election, voterAt(voters, position))) leftOut += 1
+    else head = nextEvent(head, 'Ballot', valueAt(ballots, position)).head
+  const next = withRecord(election, { board: head, paper: { ...paper, leftOut } })
+  return upTo === ballots.length ? ended(next, moment) : next
+}
+
+function ended(election: ElectionState, moment: CeremonyMoment): ElectionState {
+  const { record } = election
+  const sized = sizedTallyJson(record.voted, record.votedWeight, payloadHash(castTallyJson(election)))
+  const end = nextEvent(record.board, 'EndBallots').head
+  const complete = withRecord(election, {
+    phase: 'decrypting',
+    board: nextEvent(end, 'EncryptedTally', payloadHash(sized)).head,
+  })
+  return mixingBegun(complete, moment)
+}

@@ -1,0 +1,150 @@
+/**
+ * The trustees of an election: their places in the draft, their names, their owner numbers in Belenios, and the Belenios structure of their
+ * keys, built from what they published.
+ *
+ * A *place* counts the draft's mandatory trustees and then its others, from 0, and never changes. An *owner* number (Belenios' word) counts
+ * the trustees in the Belenios structure from 1: the mandatory ones as `Single` items, then the members of the successful ceremony as one
+ * `Pedersen` item. A trustee that the ceremony left out has a place but no owner number.
+ */
+import { assert, equalBytes, remembered, toHex, unwrap } from '../../base/index.ts'
+import { type Point, pointToHex } from '../../crypto/index.ts'
+import * as belenios from '../../election/index.ts'
+import type { Ceremony, CeremonyMember, ElectionDraft, ElectionRecord, Party } from '../types.ts'
+
+export function allTrustees({ mandatoryTrustees, trustees }: ElectionDraft): readonly Party[] {
+  return [...mandatoryTrustees, ...trustees]
+}
+
+export function trusteePlace(draft: ElectionDraft, publicKey: Uint8Array): number | undefined {
+  const place = allTrustees(draft).findIndex((trustee) => equalBytes(trustee.publicKey, publicKey))
+  return place < 0 ? undefined : place
+}
+
+/** Names a trustee for a refusal: number, name and key (T19). */
+export function trusteeName(draft: ElectionDraft, place: number): string {
+  const trustee = allTrustees(draft)[place]
+  assert(trustee !== undefined, 'a place is that of a trustee')
+  return `trustee ${place + 1} (${trustee.name}, ${toHex(trustee.publicKey)})`
+}
+
+export function ownerOf(draft: ElectionDraft, ceremony: Ceremony, place: number): number | undefined {
+  if (place < draft.mandatoryTrustees.length) return place + 1
+  const member = ceremony.members.findIndex((one) => one.place === place)
+  return member < 0 ? undefined : draft.mandatoryTrustees.length + member + 1
+}
+
+export function placeOfOwner(draft: ElectionDraft, ceremony: Ceremony, owner: number): number {
+  const mandatory = draft.mandatoryTrustees.length
+  if (owner <= mandatory) return owner - 1
+  const member = ceremony.members[owner - mandatory - 1]
+  assert(member !== undefined, 'an owner number is one of the structure')
+  return member.place
+}
+
+const readCertificate = remembered((bytes: Uint8Array) => unwrap(belenios.decodeTrusteeCertificate(bytes)))
+const readPolynomial = remembered((bytes: Uint8Array) => unwrap(belenios.decodePublicPolynomial(bytes)))
+
+/** A member's certificate. It was verified when it was accepted. */
+export function certificateOf({ certificate }: CeremonyMember): belenios.TrusteeCertificate {
+  assert(certificate !== undefined, 'every member has a certificate from the second step on')
+  return readCertificate(certificate)
+}
+
+/** A member's polynomial. It was verified when it was accepted. */
+export function polynomialOf({ dealing }: CeremonyMember): belenios.PublicPolynomial {
+  assert(dealing !== undefined, 'every member has dealt')
+  return readPolynomial(dealing.polynomial)
+}
+
+const structures = new WeakMap<Ceremony, readonly belenios.TrusteeKind[]>()
+
+/** The Belenios structure of the trustees, who must be ready. Asserts that every part is readable. */
+export function trusteesOf(draft: ElectionDraft, ceremony: Ceremony): readonly belenios.TrusteeKind[] {
+  const known = structures.get(ceremony)
+  if (known !== undefined) return known
+  const singles = ceremony.mandatory.map(({ key }): belenios.TrusteeKind => {
+    assert(key !== undefined, 'every mandatory trustee has published a key')
+    return { kind: 'single', key: unwrap(belenios.decodeTrusteeKey(key)) }
+  })
+  const structure = ceremony.members.length === 0 ? singles : [...singles, thresholdItem(draft, ceremony)]
+  structures.set(ceremony, structure)
+  return structure
+}
+
+function thresholdItem({ trusteeThreshold }: ElectionDraft, { members }: Ceremony): belenios.TrusteeKind {
+  const parts = members.map((member) => {
+    const { key } = member
+    assert(key !== undefined, 'every member went through the ceremony')
+    return {
+      certificate: certificateOf(member),
+      polynomial: polynomialOf(member),
+      key: unwrap(belenios.decodeMemberKey(key)),
+    }
+  })
+  const context = { size: members.length, threshold: trusteeThreshold }
+  return { kind: 'pedersen', parameters: belenios.thresholdParameters(context, parts) }
+}
+
+/** Why the trustees' keys are useless together although each is valid. Only colluding trustees can cause this. The trustees must be ready. */
+export function structureFault(draft: ElectionDraft, ceremony: Ceremony): string | undefined {
+  const trustees = trusteesOf(draft, ceremony)
+  const owners = new Map<string, number>()
+  // With threshold 1, all members have the same key, because each of them can decrypt alone.
+  const isAlone = draft.trusteeThreshold === 1
+  for (const [i, key] of belenios.verificationKeys(trustees).entries()) {
+    const place = placeOfOwner(draft, ceremony, i + 1)
+    const twin = owners.get(pointToHex(key))
+    if (twin === undefined) owners.set(pointToHex(key), place)
+    else if (!isAlone || twin < draft.mandatoryTrustees.length) {
+      const all = allTrustees(draft)
+      return `${all[twin]?.name ?? ''} and ${all[place]?.name ?? ''} have the same key`
+    }
+  }
+  return belenios.electionKey(trustees).is0() ? "the trustees' keys cancel each other out" : undefined
+}
+
+export function verificationKeyOf(draft: ElectionDraft, ceremony: Ceremony, owner: number): Point {
+  const key = belenios.verificationKeys(trusteesOf(draft, ceremony))[owner - 1]
+  assert(key !== undefined, 'an owner number is one of the structure')
+  return key
+}
+
+/** The trustees that have done something, such as decrypted, which all mandatory trustees and a threshold of the others have to do. */
+interface GivenParts {
+  readonly draft: ElectionDraft
+  readonly decryptions: readonly { readonly owner: number }[]
+}
+
+/** The trustees that a tally waits for, by place: all of `mandatory`, and any `needed` of `members`. */
+export interface MissingDecryptions {
+  readonly mandatory: readonly number[]
+  readonly members: readonly number[]
+  readonly needed: number
+}
+
+export function missingDecryptions(
+  { draft, decryptions }: GivenParts,
+  ceremony: Ceremony,
+): MissingDecryptions {
+  const given = new Set(decryptions.map(({ owner }) => placeOfOwner(draft, ceremony, owner)))
+  const places = ceremony.members.map(({ place }) => place)
+  const needed = Math.max(0, draft.trusteeThreshold - places.filter((place) => given.has(place)).length)
+  return {
+    mandatory: draft.mandatoryTrustees.flatMap((_, place) => (given.has(place) ? [] : [place])),
+    members: needed === 0 ? [] : places.filter((place) => !given.has(place)),
+    needed,
+  }
+}
+
+/** The owner numbers whose partial decryptions are still useful, ascending. */
+export function neededOwners(record: GivenParts, ceremony: Ceremony): readonly number[] {
+  const { mandatory, members } = missingDecryptions(record, ceremony)
+  return [...mandatory, ...members].flatMap((place) => ownerOf(record.draft, ceremony, place) ?? [])
+}
+
+export function areDecryptionsComplete(record: ElectionRecord, ceremony: Ceremony): boolean {
+  return belenios.canCombine(
+    trusteesOf(record.draft, ceremony),
+    new Set(record.decryptions.map(({ owner }) => owner)),
+  )
+}

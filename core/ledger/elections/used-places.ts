@@ -1,0 +1,24 @@
+/** How many places an election takes, and how many each administrator has used. `draft-places.ts` limits them. */
+import { remembered, toHex } from '../../base/index.ts'
+import { choiceCount } from '../../election/index.ts'
+import { draftCodec } from '../state/record.ts'
+import type { ElectionDraft, ElectionRecord } from '../types.ts'
+import { allTrustees } from './trustees.ts'
+
+/** Counts the places of an election: one for an ordinary one, and more for a large draft, tally or key ceremony. */
+export const placesOf: (draft: ElectionDraft) => number = remembered((draft) => {
+  const bytes = draftCodec.encode(draft).length
+  const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
+  const coefficients = draft.trustees.length * draft.trusteeThreshold
+  const parts = [bytes / 4096, choices / 16, allTrustees(draft).length / 8, coefficients / 256]
+  return parts.reduce((sum, part) => sum + Math.floor(part), 1)
+})
+
+/** The places of all elections ever drafted, by the administrator's key in hexadecimal. */
+export type UsedPlaces = ReadonlyMap<string, number>
+
+/** Adds the places of a new election. */
+export function withPlacesOf(used: UsedPlaces, { administrator, draft }: ElectionRecord): UsedPlaces {
+  const key = toHex(administrator)
+  return new Map(used).set(key, (used.get(key) ?? 0) + placesOf(draft))
+}

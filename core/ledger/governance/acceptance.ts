@@ -1,0 +1,58 @@
+/**
+ * How decided measures become amendments of a state, and how newcomers accept their seats.
+ *
+ * A newcomer must accept its seat as a validator in time. Its node does so by itself as soon as it has caught up. Without this rule, a
+ * network could elect a validator that does not run, and would lack its vote from then on. If the newcomer has not accepted by the time
+ * that headers must name the new set, the whole amendment lapses.
+ */
+import { ok, refuse, toHex } from '../../base/index.ts'
+import { amendmentsKey, type ChangeLog } from '../state/image.ts'
+import type { State } from '../state/state.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import { type Amendment, awaitedSeat, encodeAmendments, newcomers, SETTLED_AHEAD } from './amendments.ts'
+import type { Amending } from './measure.ts'
+
+export function checkAcceptance(state: State, { validator, decided }: TransactionOf<'acceptance'>): Checked {
+  const awaited = awaitedSeat(state, validator)
+  if (awaited?.decided !== decided || isTooLate(awaited, state.head.height + 1))
+    return refuse('unknown-validator', `no seat decided at height ${decided} waits for ${toHex(validator)}`)
+  return ok(undefined)
+}
+
+function isTooLate({ measure }: Amendment, height: number): boolean {
+  return measure.from < height + SETTLED_AHEAD
+}
+
+export function applyAcceptance(
+  state: State,
+  { validator }: TransactionOf<'acceptance'>,
+  log: ChangeLog,
+): State {
+  const awaited = awaitedSeat(state, validator)
+  const list = state.inside.amendments.map((one) => (one === awaited ? { ...one, isAccepted: true } : one))
+  return withAmendments(state, list, log)
+}
+
+export function withDecided(state: State, measure: Amending, log: ChangeLog): State {
+  const amendment = { measure, decided: state.head.height + 1, isAccepted: newcomers(measure).length === 0 }
+  const list = [...state.inside.amendments, amendment]
+  // The sort is stable: of two amendments for one height, the one decided first comes first.
+  return withAmendments(
+    state,
+    list.sort((one, other) => one.measure.from - other.measure.from),
+    log,
+  )
+}
+
+/** The state at the beginning of its next block, without the amendments that were not accepted in time. */
+export function withoutLapsed(state: State, log: ChangeLog): State {
+  const list = state.inside.amendments
+  const height = state.head.height + 1
+  const left = list.filter((one) => one.isAccepted || !isTooLate(one, height))
+  return left.length === list.length ? state : withAmendments(state, left, log)
+}
+
+function withAmendments(state: State, list: readonly Amendment[], log: ChangeLog): State {
+  log.put(amendmentsKey(), encodeAmendments(list))
+  return { ...state, inside: { ...state.inside, amendments: list } }
+}

@@ -1,0 +1,112 @@
+/**
+ * The bytes of evidence that a validator signed two statements of agreement for one slot, and of the conviction that the state keeps.
+ *
+ * The ledger knows only the form of the statements that validators sign (consensus/README.md, "Encodings"; a test compares the two): domain
+ * tag, network id, slot (kind, height, round), and the rest, here called content. The verifier inserts tag and network id, so that evidence
+ * convicts only in its own network (T15). The two contents ascend, so that a contradiction has only one encoding, apart from its signatures.
+ */
+import { assert, compareBytes, concat, remembered, utf8 } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import { SIGNATURE_BYTES } from '../../crypto/index.ts'
+import * as limits from '../limits.ts'
+
+/** The position of a statement in the agreement. An honest validator signs one statement a slot. */
+export interface StatementSlot {
+  readonly kind: 'proposal' | 'prepare' | 'commit' | 'roundChange'
+  readonly height: number
+  readonly round: number
+}
+
+/** The part of a statement after its slot, and the signature under the whole statement. */
+export interface SignedContent {
+  /** 37 bytes: block id, whether prepared, prepared round. */
+  readonly content: Uint8Array
+  readonly signature: Uint8Array
+}
+
+/** Two statements that one validator signed for one slot; `first` has the smaller content. */
+export interface Equivocation {
+  readonly validator: Uint8Array
+  readonly slot: StatementSlot
+  readonly first: SignedContent
+  readonly second: SignedContent
+}
+
+/** The state's entry for a validator that contradicted itself, from the first accepted evidence. */
+export interface Conviction {
+  readonly validator: Uint8Array
+  readonly slot: StatementSlot
+  readonly height: number
+  readonly evidence: Uint8Array
+}
+
+const STATEMENT_TAG = new Uint8Array(limits.STATEMENT_TAG_BYTES)
+STATEMENT_TAG.set(utf8('psephos/consensus/statement/1'))
+
+const SLOT: ssz.Schema<StatementSlot> = ssz.container({
+  kind: ssz.oneOf('kind of statement', ['proposal', 'prepare', 'commit', 'roundChange'], 1),
+  height: ssz.SAFE_UINT64,
+  round: ssz.UINT32,
+})
+const SIGNED_CONTENT: ssz.Schema<SignedContent> = ssz.container({
+  content: ssz.fixedBytes(limits.STATEMENT_CONTENT_BYTES),
+  signature: ssz.fixedBytes(SIGNATURE_BYTES),
+})
+const CONVICTION: ssz.Schema<Conviction> = ssz.container({
+  validator: ssz.BYTES32,
+  slot: SLOT,
+  height: ssz.UINT64,
+  evidence: ssz.BYTES32,
+})
+
+const slots: ssz.Codec<StatementSlot> = ssz.codecOf(SLOT, limits.STATEMENT_SLOT_BYTES)
+const equivocations: ssz.Codec<Equivocation> = ssz.codecOf(
+  ssz.converted(
+    ssz.container<Equivocation>({
+      validator: ssz.BYTES32,
+      slot: SLOT,
+      first: SIGNED_CONTENT,
+      second: SIGNED_CONTENT,
+    }),
+    (equivocation) => {
+      const { first, second } = equivocation
+      assert(compareBytes(first.content, second.content) < 0, 'the contents of evidence ascend')
+      return equivocation
+    },
+    (equivocation) => {
+      const order = compareBytes(equivocation.first.content, equivocation.second.content)
+      if (order === 0) throw new ssz.Unreadable('the two statements say the same')
+      if (order > 0) throw new ssz.Unreadable('the contents of the two statements must ascend')
+      return equivocation
+    },
+  ),
+  limits.EVIDENCE_BODY_BYTES,
+)
+const convictions: ssz.Codec<Conviction> = ssz.codecOf(CONVICTION, limits.CONVICTION_BYTES)
+const convictionLists: ssz.Codec<readonly Conviction[]> = ssz.codecOf(
+  ssz.listOf(CONVICTION, limits.MAX_VALIDATORS),
+  limits.CONVICTION_BYTES * limits.MAX_VALIDATORS,
+)
+
+export const encodeEquivocation: ssz.Encode<Equivocation> = equivocations.encode
+
+/** Decodes the body of an evidence transaction. It must have the form of two different statements for one slot; signatures are not verified. Never throws. */
+export const decodeEquivocation: ssz.Decode<Equivocation> = equivocations.decode
+
+/** The bytes that the two signatures must cover in this network, 114 each. */
+export function signedStatements(
+  networkId: Uint8Array,
+  { slot, first, second }: Equivocation,
+): readonly [Uint8Array, Uint8Array] {
+  assert(networkId.length === 32, 'a network id has 32 bytes')
+  const place = concat(STATEMENT_TAG, networkId, slots.encode(slot))
+  return [concat(place, first.content), concat(place, second.content)]
+}
+
+export const convictionsRoot: (list: readonly Conviction[]) => Uint8Array = remembered(convictionLists.root)
+
+export const encodeConviction: ssz.Encode<Conviction> = convictions.encode
+export const decodeConviction: ssz.Decode<Conviction> = convictions.decode
+
+export const encodeConvictions: ssz.Encode<readonly Conviction[]> = convictionLists.encode
+export const decodeConvictions: ssz.Decode<readonly Conviction[]> = convictionLists.decode

@@ -1,0 +1,50 @@
+/**
+ * Convictions of validators that signed two statements for one slot (equivocation). Evidence convicts by itself, so it has no author and
+ * anyone may submit it. The state keeps the first conviction of each validator and refuses further evidence against it, so that repetitions
+ * cannot fill blocks. A convicted validator loses its vote in governance and can never get a seat again. The other validators decide
+ * whether it leaves.
+ */
+import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { verifySignature } from '../../crypto/index.ts'
+import { type ChangeLog, convictionKey } from '../state/image.ts'
+import { type State, withConvicted } from '../state/state.ts'
+import type { Checked } from '../transactions/transaction.ts'
+import { hasBeenValidator } from './amendments.ts'
+import { type Conviction, type Equivocation, encodeConviction, signedStatements } from './evidence-ssz.ts'
+
+export function convictions(state: State): readonly Conviction[] {
+  return state.inside.convictions
+}
+
+export function convictionOf(state: State, validator: Uint8Array): Conviction | undefined {
+  return convictions(state).find((conviction) => equalBytes(conviction.validator, validator))
+}
+
+export function checkEvidence(state: State, { validator }: Equivocation): Checked {
+  if (!hasBeenValidator(state, validator))
+    return refuse('unknown-validator', `no validator has the key ${toHex(validator)}`)
+  const before = convictionOf(state, validator)
+  return before === undefined
+    ? ok(undefined)
+    : refuse('already-convicted', `the validator was convicted at height ${before.height}`)
+}
+
+export function verifyEvidence(networkId: Uint8Array, equivocation: Equivocation): Checked {
+  const { validator, first, second } = equivocation
+  const [one, other] = signedStatements(networkId, equivocation)
+  return verifySignature(one, first.signature, validator) &&
+    verifySignature(other, second.signature, validator)
+    ? ok(undefined)
+    : refuse('bad-signature', 'the accused did not sign both statements in this network')
+}
+
+export function convict(
+  state: State,
+  { validator, slot }: Equivocation,
+  id: Uint8Array,
+  log: ChangeLog,
+): State {
+  const conviction: Conviction = { validator, slot, height: state.head.height + 1, evidence: id }
+  log.put(convictionKey(convictions(state).length), encodeConviction(conviction))
+  return withConvicted(state, conviction)
+}

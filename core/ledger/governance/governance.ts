@@ -1,0 +1,192 @@
+/**
+ * Joint decisions of the validators, made on the chain. One validator makes a motion for a measure and thereby approves it. When a quorum
+ * has approved, the measure is decided. It takes effect at the height that it names. The rules, with their reasons:
+ *
+ *  G1  Only validators make and approve motions. Validators convicted of equivocation may not, because their keys may be in other hands. A
+ *      quorum is a quorum of all validators, convicted ones included.
+ *  G2  A measure takes effect at least `noticeBlocks` after the block that decides it, so that operators can react. When a motion can no
+ *      longer be decided early enough for that, the state drops it. The state also drops a motion for a protocol version that is already in
+ *      force.
+ *  G3  A motion names the number of decisions made before it, and each decision ends all open motions. So approvals from an earlier
+ *      situation decide nothing, two contradictory motions are never both decided, and neither a motion nor its approvals can be replayed.
+ *      Amendments drop motions without a decision, so from protocol version 4 on a motion also names a step (steps.ts).
+ *  G4  A validator has at most two open motions, so it cannot use up the room of the others.
+ *  G5  A measure must be valid on top of everything already decided (measure-rules.ts).
+ *  G6  A change of the validator set ends all open motions, because approvals name places in the old set.
+ *
+ * Signatures contain the network id (T15). Validators can only decide the kinds of measure in {@link Measure}.
+ */
+import { equalBytes, ok, quorum, type Result, refuse, toHex } from '../../base/index.ts'
+import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR } from '../limits.ts'
+import { RELEASE, type Release, rulesOf, type VersionRules } from '../protocol-version.ts'
+import { type ChangeLog, governanceKey } from '../state/image.ts'
+import type { State } from '../state/state.ts'
+import { checkStep } from '../transactions/steps.ts'
+import type { Checked, Rejection, TransactionOf } from '../transactions/transaction.ts'
+import type { Genesis } from '../types.ts'
+import { withDecided, withoutLapsed } from './acceptance.ts'
+import { type Amendment, genesisAt, setEnds, validatorsAt } from './amendments.ts'
+import { convictionOf } from './evidence.ts'
+import { encodeGovernance, type Governance, type OpenMotion } from './governance-ssz.ts'
+import type { Measure } from './measure.ts'
+import { checkContent, isSame, noticeBlocks } from './measure-rules.ts'
+
+export function governance(state: State): Governance {
+  return state.inside.governance
+}
+
+/** The protocol version of a block at or above the state's head, according to the decisions so far. */
+export function protocolVersionAt(state: State, height: number): number {
+  return versionAt(governance(state), height)
+}
+
+function versionAt({ version, upgrade }: Governance, height: number): number {
+  return upgrade !== undefined && height >= upgrade.from ? upgrade.version : version
+}
+
+/** The rules of the next block; undefined if this release does not know its version. */
+export function nextRules(state: State): VersionRules | undefined {
+  return rulesOf(state.release, protocolVersionAt(state, state.head.height + 1))
+}
+
+/** The last height at which a block can decide a measure. */
+export function lastChance(genesis: Pick<Genesis, 'parameters'>, { from }: Measure): number {
+  return from - noticeBlocks(genesis)
+}
+
+/** Checks that the next block may contain this motion [G1] to [G5]. */
+export function checkMotion(state: State, motion: TransactionOf<'motion'>): Checked {
+  const place = placeOfValidator(state, motion.validator)
+  if (!place.ok) return place
+  const { decisions, motions } = governance(state)
+  if (motion.decisions !== decisions)
+    return refuse('stale-motion', `made for decision ${motion.decisions + 1}, the next is ${decisions + 1}`)
+  const step = checkStep(motion, motionStep(state.inside, state.head.height + 1, state.release))
+  if (!step.ok) return step
+  const measure = checkMeasure(state, motion.measure)
+  if (!measure.ok) return measure
+  const same = motions.find((open) => isSame(open.measure, motion.measure))
+  if (same !== undefined)
+    return refuse('motion-exists', `motion ${toHex(same.id)} says the same: approve it instead`)
+  const own = motions.filter(({ approvals }) => approvals[0] === place.value).length
+  return own < MAX_MOTIONS_PER_VALIDATOR
+    ? ok(undefined)
+    : refuse(
+        'too-many-motions',
+        `${own} motions of this validator are open: wait until they are decided or over`,
+      )
+}
+
+/** Returns the step that a motion in the block at `height` must name: the number of amendments in force [G3]. */
+export function motionStep(
+  decided: { readonly governance: Governance; readonly amendments: readonly Amendment[] },
+  height: number,
+  release: Release = RELEASE,
+): number {
+  if (rulesOf(release, versionAt(decided.governance, height))?.hasSafeguards !== true) return 0
+  return decided.amendments.filter(({ measure, isAccepted }) => isAccepted && measure.from <= height).length
+}
+
+/** Checks that the next block may contain this approval [G1]. */
+export function checkApproval(state: State, { validator, motion }: TransactionOf<'approval'>): Checked {
+  const place = placeOfValidator(state, validator)
+  if (!place.ok) return place
+  const open = governance(state).motions.find(({ id }) => equalBytes(id, motion))
+  if (open === undefined)
+    return refuse('unknown-motion', `no motion ${toHex(motion)} is open: decided, over, or never made`)
+  return open.approvals.includes(place.value)
+    ? refuse('already-approved', 'this validator has approved this motion already')
+    : ok(undefined)
+}
+
+function placeOfValidator(state: State, key: Uint8Array): Result<number, Rejection> {
+  const place = validatorsAt(state, state.head.height + 1).findIndex((other) => equalBytes(other, key))
+  if (place < 0) return refuse('unknown-validator', `no validator has the key ${toHex(key)}`)
+  return convictionOf(state, key) === undefined
+    ? ok(place)
+    : refuse('convicted', 'this validator has contradicted itself, and decides on nothing any more')
+}
+
+/** Checks that the next block may contain a motion for this measure [G2] [G5]. */
+function checkMeasure(state: State, measure: Measure): Checked {
+  const height = state.head.height + 1
+  const genesis = genesisAt(state, height)
+  const { from } = measure
+  if (lastChance(genesis, measure) < height)
+    return refuse(
+      'measure-invalid',
+      `height ${from} is too early: ${height + noticeBlocks(genesis)} is the first possible`,
+    )
+  if (from > height + MAX_AHEAD_BLOCKS)
+    return refuse(
+      'measure-invalid',
+      `height ${from} is too far away: ${height + MAX_AHEAD_BLOCKS} is the last possible`,
+    )
+  return checkContent(state, governance(state), measure)
+}
+
+/** The state at the beginning of its next block: puts a decided version into force and drops expired motions. */
+export function beginGovernance(before: State, log: ChangeLog): State {
+  const state = withoutLapsed(before, log)
+  const { upgrade, ...rest } = governance(state)
+  const height = state.head.height + 1
+  const version = protocolVersionAt(state, height)
+  const isNewSet = setEnds(state, height - 1, height - 1, 1).length > 0
+  const genesis = genesisAt(state, height)
+  const motions = rest.motions.filter(({ measure }) => {
+    const isOver = measure.kind === 'upgrade' && measure.version !== version + 1
+    return !isNewSet && !isOver && lastChance(genesis, measure) >= height
+  })
+  if (version === rest.version && motions.length === rest.motions.length) return state
+  const isWaiting = upgrade !== undefined && upgrade.version !== version
+  return withGovernance(state, { ...rest, version, ...(isWaiting ? { upgrade } : {}), motions }, log)
+}
+
+export function applyMotion(
+  state: State,
+  { validator, measure }: TransactionOf<'motion'>,
+  id: Uint8Array,
+  log: ChangeLog,
+): State {
+  const { motions, ...rest } = governance(state)
+  const motion: OpenMotion = { id, height: state.head.height + 1, measure, approvals: [] }
+  return approved(state, { ...rest, motions: [...motions, motion] }, motion, validator, log)
+}
+
+export function applyApproval(
+  state: State,
+  { validator, motion: id }: TransactionOf<'approval'>,
+  log: ChangeLog,
+): State {
+  const before = governance(state)
+  const motion = before.motions.find((open) => equalBytes(open.id, id))!
+  return approved(state, before, motion, validator, log)
+}
+
+/** Counts an approval. The one that completes a quorum decides the measure [G3]. */
+function approved(
+  state: State,
+  before: Governance,
+  motion: OpenMotion,
+  validator: Uint8Array,
+  log: ChangeLog,
+): State {
+  const height = state.head.height + 1
+  const validators = validatorsAt(state, height)
+  const approvals = [...motion.approvals, validators.findIndex((key) => equalBytes(key, validator))]
+  const counting = approvals.filter((place) => convictionOf(state, validators[place]!) === undefined)
+  if (counting.length < quorum(validators.length)) {
+    const motions = before.motions.map((open) => (open === motion ? { ...motion, approvals } : open))
+    return withGovernance(state, { ...before, motions }, log)
+  }
+  const { measure } = motion
+  const decided = { ...before, decisions: before.decisions + 1, motions: [] }
+  if (measure.kind !== 'upgrade') return withDecided(withGovernance(state, decided, log), measure, log)
+  const { version, from } = measure
+  return withGovernance(state, { ...decided, upgrade: { version, from, decided: height } }, log)
+}
+
+function withGovernance(state: State, next: Governance, log: ChangeLog): State {
+  log.put(governanceKey(), encodeGovernance(next))
+  return { ...state, inside: { ...state.inside, governance: next } }
+}

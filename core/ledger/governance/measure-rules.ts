@@ -1,0 +1,132 @@
+/**
+ * The rules that a measure must satisfy on top of everything already decided, whether in force or not.
+ *
+ *  M1  An upgrade leads to the version after the present one. Until a decided upgrade is in force, another decision may move it to another
+ *      height.
+ *  M2  One validator seat changes at a time. The next change can be decided only after the last one has taken effect or lapsed. So two
+ *      successive sets differ in at most one seat, and if f is at least 1, no quorum has more than f new, untried members.
+ *  M3  Only the office of trustee may be empty, because drafts can name their own trustees. Two holders of one office never share a key or a
+ *      name.
+ *  M4  A key that was convicted of equivocation never belongs to a validator again.
+ *  M5  Parameters stay within the limits of a genesis file.
+ *
+ * The rules must not depend on the JavaScript engine, as \p{...} in patterns does, because validators with different releases of Node.js
+ * have to agree.
+ */
+import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { isStrictPublicKey } from '../../crypto/index.ts'
+import { isAddress, parametersFault } from '../genesis.ts'
+import * as limits from '../limits.ts'
+import type { State } from '../state/state.ts'
+import type { Checked } from '../transactions/transaction.ts'
+import type { Genesis, GenesisValidator } from '../types.ts'
+import { changesValidators, genesisAt, holdersOf, withMeasure } from './amendments.ts'
+import { convictionOf } from './evidence.ts'
+import type { Governance } from './governance-ssz.ts'
+import { type Amending, encodeMeasure, type Measure, type OfficeChange } from './measure.ts'
+
+const invalid = (detail: string): Checked => refuse('measure-invalid', detail)
+
+export function noticeBlocks({ parameters }: Pick<Genesis, 'parameters'>): number {
+  return parameters.noticeBlocks ?? limits.NOTICE_BLOCKS
+}
+
+export function isSame(one: Measure, other: Measure): boolean {
+  return equalBytes(encodeMeasure(one), encodeMeasure(other))
+}
+
+/** Checks everything about a measure except its height, for a decision in the next block. */
+export function checkContent(state: State, governance: Governance, measure: Measure): Checked {
+  if (measure.kind === 'upgrade') return checkUpgrade(governance, measure)
+  if (state.inside.amendments.length >= limits.MAX_AMENDMENTS)
+    return invalid(`the genesis file was amended ${limits.MAX_AMENDMENTS} times, and cannot be any more`)
+  if (encodeMeasure(measure).length > limits.MAX_MEASURE_BYTES)
+    return invalid(`a measure has at most ${limits.MAX_MEASURE_BYTES} bytes: name fewer addresses`)
+  const decided = genesisAt(state, Number.POSITIVE_INFINITY)
+  if (measure.kind === 'parameters') {
+    const fault = parametersFault(withMeasure(decided, measure).parameters)
+    return fault === undefined ? ok(undefined) : invalid(fault)
+  }
+  return checkOffices(state, decided, measure)
+}
+
+function checkUpgrade(
+  { version: present, upgrade }: Governance,
+  { version, from }: Extract<Measure, { kind: 'upgrade' }>,
+): Checked {
+  if (version !== present + 1)
+    return invalid(`version ${version} does not follow the present one, ${present}`)
+  return upgrade?.version === version && upgrade.from === from
+    ? invalid(`decided already, at height ${upgrade.decided}`)
+    : ok(undefined)
+}
+
+function checkOffices(
+  state: State,
+  decided: Genesis,
+  measure: Extract<Amending, { kind: 'offices' }>,
+): Checked {
+  const { changes } = measure
+  if (changes.length === 0) return invalid('it changes nothing')
+  if (changes.filter(({ office }) => office === 'validator').length > 1)
+    return invalid('one seat of a validator changes at a time')
+  const next = state.head.height + 1
+  const underway = state.inside.amendments.find(
+    ({ measure: other }) => changesValidators(other) && other.from > next,
+  )
+  if (changesValidators(measure) && underway !== undefined)
+    return invalid(
+      `one seat of a validator changes at a time, and height ${underway.measure.from} already brings such a change`,
+    )
+  let file = decided
+  for (const change of changes) {
+    const fault = changeFault(state, file, change)
+    if (fault !== undefined) return invalid(fault)
+    file = withMeasure(file, { ...measure, changes: [change] })
+  }
+  return ok(undefined)
+}
+
+function changeFault(
+  state: State,
+  decided: Genesis,
+  { office, leaving, joining }: OfficeChange,
+): string | undefined {
+  const holders = holdersOf(decided, office)
+  if (leaving === undefined && joining === undefined) return 'a change in which nobody leaves or joins'
+  if (leaving !== undefined && !holders.some(({ publicKey }) => equalBytes(publicKey, leaving)))
+    return `no ${office} has the key ${toHex(leaving)}`
+  if (joining === undefined)
+    return holders.length === 1 && office !== 'trustee' ? `the last ${office} cannot leave` : undefined
+  const most = office === 'validator' ? limits.MAX_VALIDATORS : limits.MAX_PARTIES
+  if (leaving === undefined && holders.length >= most)
+    return `there are ${most} ${office}s, and can be no more`
+  const others = holders.filter(({ publicKey }) => leaving === undefined || !equalBytes(publicKey, leaving))
+  if (holders.some(({ publicKey }) => equalBytes(publicKey, joining.publicKey)))
+    return `some ${office} has the key ${toHex(joining.publicKey)} already`
+  if (others.some(({ name }) => name === joining.name))
+    return `some ${office} is called "${joining.name}" already`
+  if (office === 'validator' && convictionOf(state, joining.publicKey) !== undefined)
+    return 'the key was convicted of contradicting itself'
+  return holderFault(office === 'validator', joining)
+}
+
+/** Control characters, invisible characters, and characters that change the direction of a text. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them
+const UNREADABLE = /[\u0000-\u001f\u007f-\u009f\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff0-\uffff]/
+
+/** Whether a name has none of these characters. */
+export function isReadableName(name: string): boolean {
+  return !UNREADABLE.test(name)
+}
+
+function holderFault(
+  isValidator: boolean,
+  { name, publicKey, addresses }: GenesisValidator,
+): string | undefined {
+  if (name.length === 0 || name.length > limits.MAX_NAME_LENGTH || !isReadableName(name))
+    return `a name has 1 to ${limits.MAX_NAME_LENGTH} characters that can be read`
+  if (!isStrictPublicKey(publicKey)) return `${toHex(publicKey)} is no key`
+  if (!isValidator) return addresses.length === 0 ? undefined : 'only validators have addresses'
+  return addresses.every(isAddress) ? undefined : 'an address is not a multiaddr with a peer id'
+}

@@ -1,0 +1,171 @@
+/** The replicated state machine: transactions, blocks, state, its commitment and proofs. Pure. */
+
+export {
+  blockId,
+  blockRoom,
+  checkArrangement,
+  checkHeader,
+  decodeBlock,
+  decodeHeader,
+  decodeHeaderOf,
+  encodeBlock,
+  encodeHeader,
+} from './blocks/block.ts'
+export * from './blocks/build.ts'
+export { type Execution, executeBlock, executeWholeBlock, neededBallots } from './blocks/execute.ts'
+export * from './blocks/referring-block.ts'
+export * from './blocks/subjects.ts'
+export { transactionsRoot } from './blocks/transactions-root.ts'
+export { decodeWholeBlock, transactionIn, type WholeBlock, wholeBlock } from './blocks/whole-block.ts'
+export {
+  awaitedPlaces,
+  awaitedTrustees,
+  commitmentTo,
+  contextOf,
+  faultText,
+  memberNumber,
+  missingTrusteeParts,
+  proveShare,
+  sharesRoot,
+  stepText,
+} from './ceremony/ceremony.ts'
+export { leastStepMs } from './ceremony/ceremony-time.ts'
+export * from './elections/board.ts'
+export { checkDraft, parseDraft } from './elections/draft.ts'
+export {
+  countingExchanges,
+  exchangeFault,
+  isDraftedAfter,
+  isLastCounting,
+  preparedElection,
+  reserveFault,
+} from './elections/exchange.ts'
+export * from './elections/poll.ts'
+export { recount } from './elections/recount.ts'
+export { resultOf } from './elections/result.ts'
+export {
+  allTrustees,
+  certificateOf,
+  type MissingDecryptions,
+  missingDecryptions,
+  neededOwners,
+  ownerOf,
+  placeOfOwner,
+  polynomialOf,
+  trusteePlace,
+} from './elections/trustees.ts'
+export { DEFAULT_PARAMETERS, genesisFile, networkIdOf, parametersFault, parseGenesis } from './genesis.ts'
+export {
+  type Amended,
+  type Amendment,
+  amendedAt,
+  amendmentsIn,
+  awaitedSeat,
+  changesValidators,
+  genesisAt,
+  holdersOf,
+  SETTLED_AHEAD,
+  setEnds,
+  validatorKeysOf,
+  validatorsAt,
+  withMeasure,
+} from './governance/amendments.ts'
+export { convictionOf, convictions } from './governance/evidence.ts'
+export type { Conviction, SignedContent, StatementSlot } from './governance/evidence-ssz.ts'
+export { governance, lastChance, motionStep, protocolVersionAt } from './governance/governance.ts'
+export type { Governance, OpenMotion, Upgrade } from './governance/governance-ssz.ts'
+export {
+  type Amending,
+  encodeMeasure,
+  type Measure,
+  OFFICES,
+  type Office,
+  type OfficeChange,
+  PARAMETER_NAMES,
+} from './governance/measure.ts'
+export { isSame, noticeBlocks } from './governance/measure-rules.ts'
+export {
+  CHUNK_ENTRIES,
+  MAX_AMENDMENTS,
+  MAX_BALLOTS_PER_MINUTE,
+  MAX_BLOCK_BYTES,
+  MAX_BLOCK_TRANSACTIONS,
+  MAX_CEREMONY_BYTES,
+  MAX_ELECTORATES,
+  MAX_GENESIS_BYTES,
+  MAX_MEASURE_BYTES,
+  MAX_MIXED,
+  MAX_MIXING_PART_BYTES,
+  MAX_RECORD_BYTES,
+  MAX_TOTAL_WEIGHT,
+  MAX_TRANSACTION_BYTES,
+  MAX_UUID_LENGTH,
+  MAX_VALIDATORS,
+  MAX_VOTERS,
+  MIN_BATCH_TICKETS,
+  NOTICE_BLOCKS,
+  STATEMENT_CONTENT_BYTES,
+} from './limits.ts'
+export { type MixJob, mix } from './mixing/mix.ts'
+export { mixingTurnMs } from './mixing/mixing.ts'
+export * from './mixing/mixing-work.ts'
+export { splitStrikes } from './paper/paper.ts'
+export { agreedTotals, excessOverRoll, unspentStatements } from './paper/paper-totals.ts'
+export { proveNoElection, verifyNoElections } from './proofs/absence.ts'
+export * from './proofs/answers.ts'
+export * from './proofs/answers-ssz.ts'
+export * from './proofs/growth.ts'
+export * from './proofs/listing.ts'
+export {
+  type ElectionSummary,
+  type Outline,
+  type OutlineField,
+  type OutlineProof,
+  proveOutline,
+  verifyOutline,
+} from './proofs/outline.ts'
+export * from './proofs/proofs.ts'
+export {
+  NEWEST_VERSION,
+  newestOf,
+  OLDEST_VERSION,
+  RELEASE,
+  type Release,
+  rulesOf,
+  type VersionRules,
+} from './protocol-version.ts'
+export { splitRoll } from './roll/pending-roll.ts'
+export { choiceElectionOf, electionOf, STRUCK_OFF } from './state/election-state.ts'
+export * from './state/load.ts'
+export { decodeRecord, encodeRecord } from './state/record.ts'
+export {
+  beleniosElection,
+  electionCeremony,
+  electionRecord,
+  elections,
+  genesisState,
+  isOnBoard,
+  type State,
+  stateRoot,
+  validatorsRoot,
+  voterNumber,
+} from './state/state.ts'
+export { awaitedFor } from './tickets/ticket-batches.ts'
+export * from './tickets/ticket-evidence.ts'
+export * from './tickets/ticket-proofs.ts'
+export { awaitsTickets, splitTicketStrikes, undecidedStrikes, votersOnPaper } from './tickets/tickets.ts'
+export { checkTransaction } from './transactions/check.ts'
+export * from './transactions/decoded.ts'
+export { signTransaction, verifyAuthor } from './transactions/sign.ts'
+export { atStep, withStep } from './transactions/steps.ts'
+export type * from './transactions/transaction.ts'
+export {
+  decodeTransaction,
+  encodedBallot,
+  encodeTransaction,
+  isEncodedBallot,
+  transactionId,
+  type Unsigned,
+} from './transactions/transaction-ssz.ts'
+export { dependsOnState, verifyTransaction } from './transactions/verify.ts'
+export type * from './types.ts'

@@ -1,0 +1,75 @@
+/** Rebuilds the ciphertexts for rankings and grades, and what a mixnet has published, from the durable image. The record has their hashes. */
+import { equalBytes } from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import { decodeLongDecryption, decodeShuffle, isNumbers, type Shuffle } from '../../election/any/index.ts'
+import { ROLL_DEPTH } from '../limits.ts'
+import type { Roll } from '../roll/roll.ts'
+import type { ElectionState } from '../state/election-state.ts'
+import { damaged, type ElectionParts, sound } from '../state/image-parts.ts'
+import { listFrom } from '../state/list-tree.ts'
+import { nextDigest } from './mixing.ts'
+import { castRows, mixedQuestions } from './mixnet.ts'
+
+/** The root of the hashes is compared with the record's, like all roots. */
+export function loadNumbers(
+  roll: Roll | undefined,
+  { numbers }: ElectionParts,
+): Pick<ElectionState, 'numbers' | 'numbersHashes'> {
+  const voters = roll?.voters ?? 0
+  for (const place of numbers.keys()) if (place >= voters) damaged('nobody on the roll has ranked anything')
+  const numbersHashes = listFrom(ROLL_DEPTH, voters, (place) => {
+    const bytes = numbers.get(place)
+    return bytes === undefined ? undefined : sha256(bytes)
+  })
+  return { numbers, numbersHashes }
+}
+
+/** The election with its mixnet, if its ballots are being mixed or were. */
+export function withMixnet(election: ElectionState, { mixed, parts }: ElectionParts): ElectionState {
+  const { record, tally } = election
+  const { mixing, phase, draft, decryptions, voted } = record
+  const isMixed = mixing !== undefined && phase !== 'open' && phase !== 'sorting'
+  if (!isMixed || tally === undefined) {
+    if (mixed.size > 0 || parts.size > 0) damaged('there are shuffles of no mixnet')
+    return election
+  }
+  const rows = mixedQuestions(draft)
+  const lengths = tally.ciphertexts.map(({ length }, i) => (isNumbers(draft.questions[i]!) ? voted : length))
+  const read = (number: number, hash: Uint8Array): Uint8Array => {
+    const bytes = mixed.get(number)
+    return bytes !== undefined && equalBytes(sha256(bytes), hash)
+      ? bytes
+      : damaged(`shuffle or decryption ${number} is missing or changed`)
+  }
+  const shuffles = mixing.shuffles.map(
+    ({ hash }, i): Shuffle => sound('a shuffle', decodeShuffle(read(i, hash), rows, voted)),
+  )
+  return {
+    ...election,
+    mixnet: {
+      rows: castRows(election),
+      shuffles,
+      parts: loadParts(mixing.publications, parts),
+      decryptions: decryptions.map(({ decryption }, i) =>
+        sound('a decryption', decodeLongDecryption(read(shuffles.length + i, decryption), lengths)),
+      ),
+    },
+  }
+}
+
+function loadParts(
+  publications: NonNullable<ElectionState['record']['mixing']>['publications'],
+  found: ElectionParts['parts'],
+): ReadonlyMap<number, readonly Uint8Array[]> {
+  if (found.size !== publications.length) damaged('there are parts of no shuffle')
+  return new Map(
+    publications.map(({ owner, parts, digest }) => {
+      const ofTrustee = found.get(owner)
+      const all = Array.from({ length: parts }, (_, i) => ofTrustee?.get(i) ?? damaged('a part is missing'))
+      const made = all.reduce<Uint8Array | undefined>((before, part) => nextDigest(before, part), undefined)
+      return made !== undefined && equalBytes(made, digest) && ofTrustee?.size === parts
+        ? [owner, all]
+        : damaged('the parts of a shuffle have another digest')
+    }),
+  )
+}

@@ -1,0 +1,68 @@
+/** The work of a trustee in a mixnet that takes seconds: shuffles, decryptions, and checks of others' shuffles. Nodes do it on threads. */
+import { assert, bigEndian, concat } from '../../base/index.ts'
+import type { Random } from '../../crypto/index.ts'
+import {
+  createShuffle,
+  encodeLongDecryption,
+  encodeShuffle,
+  parseShuffle,
+  shuffleProblem,
+} from '../../election/any/index.ts'
+import { createPartialDecryption, decodeTally, parseAnyElection, proveFactors } from '../../election/index.ts'
+import { createTicketDecryption, createTicketShuffle, ticketBytes } from '../tickets/ticket-proofs.ts'
+import type { MixedRows } from './mixing-work.ts'
+import { mixedTally } from './mixnet.ts'
+
+/** `election` is its JSON, `rows` are the present ciphertexts. */
+export type MixJob = { readonly election: string; readonly rows: MixedRows } & (
+  | { readonly kind: 'shuffle' }
+  /** `tally` has the sums of the other questions, `key` is the trustee's private key, big-endian. It is wiped afterwards. */
+  | { readonly kind: 'decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
+  /** The same, followed by the proof of the factors, which protocol version 4 requires. */
+  | { readonly kind: 'proved-decryption'; readonly tally: Uint8Array; readonly key: Uint8Array }
+  /** Verifies the JSON of a shuffle. */
+  | { readonly kind: 'check'; readonly shuffle: string }
+  /** The same for a batch of tickets (ticket-batches.ts), which is the only row. */
+  | { readonly kind: 'ticket-shuffle' }
+  | { readonly kind: 'ticket-decryption'; readonly key: Uint8Array }
+)
+
+/** Returns the compact form of a shuffle or decryption. It is empty if a shuffle to check is false. */
+export function mix(job: MixJob, random: Random): Uint8Array {
+  const { rows } = job
+  const election = parseAnyElection(job.election)
+  assert(election.ok, 'an election that was opened is well-formed')
+  if (job.kind === 'shuffle') return encodeShuffle(createShuffle(election.value, rows, random))
+  if (job.kind === 'ticket-shuffle')
+    return createTicketShuffle(election.value, ticketBytes(rows[0] ?? []), random)
+  if (job.kind === 'ticket-decryption')
+    return createTicketDecryption(election.value, ticketBytes(rows[0] ?? []), takenKey(job), random)
+  if (job.kind === 'decryption' || job.kind === 'proved-decryption') {
+    const { questions } = election.value
+    const sums = decodeTally(questions, job.tally)
+    assert(sums.ok, 'a finalised tally is well-formed')
+    const key = takenKey(job)
+    const tally = mixedTally(questions, sums.value, rows)
+    const decryption = createPartialDecryption(election.value, tally, key, random)
+    const whole = encodeLongDecryption(decryption)
+    if (job.kind === 'decryption') return whole
+    return concat(whole, proveFactors(election.value, tally, decryption.factors, key, random))
+  }
+  const shuffle = parseShuffle(job.shuffle)
+  const isRight =
+    shuffle.ok &&
+    shuffle.value.ciphertexts.length === rows.length &&
+    shuffle.value.proofs.length === rows.length &&
+    rows.every((row, i) => {
+      const { ciphertexts, proofs } = shuffle.value
+      return shuffleProblem(election.value, row, ciphertexts[i]!, proofs[i]!) === undefined
+    })
+  return isRight ? encodeShuffle(shuffle.value) : new Uint8Array(0)
+}
+
+/** Reads a private key and wipes it. */
+function takenKey({ key }: { readonly key: Uint8Array }): bigint {
+  const scalar = bigEndian(key)
+  key.fill(0)
+  return scalar
+}

@@ -1,0 +1,382 @@
+/**
+ * The mixnet of an election with rankings or grades (Belenios specification 4.19). After the closing, the trustees shuffle the ballots one after the other.
+ * Every validator verifies each shuffle. Only then is every ballot decrypted, and nobody knows whose it is.
+ *
+ *  - The trustees take turns: first the one with the fewest faults, then the one with the lowest number. A trustee that publishes nothing until the end of its
+ *    turn, in block time, or publishes a false shuffle is passed over by name. It gets another turn only if there is nobody else.
+ *  - The shuffles end when those who shuffled could also decrypt together. The votes can be linked to voters only if all of them collude, and then they could
+ *    have decrypted the ballots anyway. So the mixnet adds no weaker place.
+ *  - A shuffle or decryption can be larger than a transaction. Its parts come in order. A trustee that begins anew with a first part replaces its earlier parts.
+ *
+ * Partial decryptions have the same form as shuffles here, because they have a factor for each ballot. From protocol
+ * version 4 on, parts name their step (steps.ts), and the last part of a decryption has the proof of its factors.
+ */
+import { assert, concat, concatAll, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import {
+  anyDecryptionJson,
+  anyResultJson,
+  computeAnyResult,
+  decodeLongDecryption,
+  decodeShuffle,
+  decryptionBytes,
+  type Shuffle,
+  shuffleBytes,
+  shuffleJson,
+  shuffleProblem,
+} from '../../election/any/index.ts'
+import {
+  type EncryptedTally,
+  nextEvent,
+  ownedDecryptionJson,
+  type PartialDecryption,
+  payloadHash,
+  verifyCheckedFactors,
+  verifyPartialDecryption,
+} from '../../election/index.ts'
+import type { CeremonyMoment } from '../ceremony/ceremony-time.ts'
+import { splitResult } from '../elections/result.ts'
+import { withFactorProof, withSafeguards } from '../elections/safeguards.ts'
+import {
+  areDecryptionsComplete,
+  neededOwners,
+  ownerOf,
+  placeOfOwner,
+  trusteeName,
+  trusteePlace,
+  trusteesOf,
+  verificationKeyOf,
+} from '../elections/trustees.ts'
+import { MAX_MIXING_PART_BYTES, MIXING_MS } from '../limits.ts'
+import { ZERO_ROOT } from '../proofs/merkle.ts'
+import { type ElectionState, type Mixnet, withRecord } from '../state/election-state.ts'
+import { type ChangeLog, mixedKey, partKey } from '../state/image.ts'
+import { listRoot } from '../state/list-tree.ts'
+import { afterMixingStep, checkStep, stepOf } from '../transactions/steps.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import type { Mixing, MixingFaultKind, Parameters } from '../types.ts'
+import { castRows, mixedQuestions, mixedTally, presentRows } from './mixnet.ts'
+
+/** An election with its mixnet. */
+interface Mixed {
+  readonly election: ElectionState
+  readonly mixing: Mixing
+  readonly mixnet: Mixnet
+}
+
+function mixedOf(election: ElectionState): Mixed {
+  const { mixnet, record } = election
+  assert(mixnet !== undefined && record.mixing !== undefined, 'the ballots of this election are mixed')
+  return { election, mixing: record.mixing, mixnet }
+}
+
+/** The mixnet's record when the election opens; undefined if no question needs a mixnet. */
+export function newMixing(election: ElectionState): Mixing | undefined {
+  return mixedQuestions(election.record.draft) === 0
+    ? undefined
+    : {
+        numbersRoot: listRoot(election.numbersHashes),
+        turn: 0,
+        deadline: 0,
+        shuffles: [],
+        faults: [],
+        publications: [],
+      }
+}
+
+/** Begins the first turn when the ballots are complete. */
+export function mixingBegun(election: ElectionState, moment: CeremonyMoment): ElectionState {
+  const { mixing } = election.record
+  if (mixing === undefined) return election
+  const mixnet: Mixnet = { rows: castRows(election), shuffles: [], parts: new Map(), decryptions: [] }
+  return nextTurn({ ...election, mixnet }, mixing, moment)
+}
+
+/** Gives the turn to the next trustee, or ends the shuffles. */
+function nextTurn(election: ElectionState, mixing: Mixing, moment: CeremonyMoment): ElectionState {
+  const { record, ceremony } = election
+  const faultsOf = (owner: number): number =>
+    mixing.faults.reduce((sum, fault) => sum + (fault.owner === owner ? fault.times : 0), 0)
+  const needed = neededOwners({ draft: record.draft, decryptions: mixing.shuffles }, ceremony)
+  const [turn = 0] = [...needed].sort((a, b) => faultsOf(a) - faultsOf(b) || a - b)
+  const deadline = turn === 0 ? 0 : moment.time + turnMs(election, moment)
+  const board = turn === 0 ? nextEvent(record.board, 'EndShuffles').head : record.board
+  return withRecord(election, { ...(board && { board }), mixing: { ...mixing, turn, deadline } })
+}
+
+function turnMs({ record }: ElectionState, { bounds }: CeremonyMoment): number {
+  assert(bounds !== undefined, 'protocol versions with a mixnet bound its steps')
+  return mixingTurnMs(mixedQuestions(record.draft), record.voted, bounds)
+}
+
+/** The time that an honest trustee needs to check the ballots, to shuffle them, and to publish all parts. */
+export function mixingTurnMs(
+  questions: number,
+  ballots: number,
+  { heartbeatMs, roundTimeoutMs }: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>,
+): number {
+  const parts = Math.ceil(shuffleBytes(questions, ballots) / MAX_MIXING_PART_BYTES)
+  return heartbeatMs + (4 + parts) * roundTimeoutMs + questions * ballots * MIXING_MS
+}
+
+/** Passes over a trustee whose turn is over. Returns the same object if nothing changes. */
+export function atTurnEnd(
+  election: ElectionState,
+  moment: CeremonyMoment & { readonly stalledMs: number },
+  log: ChangeLog,
+): ElectionState {
+  const { mixing } = election.record
+  if (mixing === undefined || mixing.turn === 0) return election
+  const deadline = mixing.deadline + moment.stalledMs
+  if (moment.time >= deadline) return passedOver(election, 'silent', moment, log)
+  return moment.stalledMs === 0 ? election : withRecord(election, { mixing: { ...mixing, deadline } })
+}
+
+function passedOver(
+  election: ElectionState,
+  kind: MixingFaultKind,
+  moment: CeremonyMoment,
+  log: ChangeLog,
+): ElectionState {
+  const { turn } = mixedOf(election).mixing
+  const place = placeOfOwner(election.record.draft, election.ceremony, turn)
+  const without = afterMixingStep(withoutParts(election, turn, log), place)
+  return nextTurn(without, withFault(mixedOf(without).mixing, turn, kind), moment)
+}
+
+function withFault(mixing: Mixing, owner: number, kind: MixingFaultKind): Mixing {
+  const isThis = (fault: Mixing['faults'][number]): boolean => fault.owner === owner && fault.kind === kind
+  const times = (mixing.faults.find(isThis)?.times ?? 0) + 1
+  return { ...mixing, faults: [...mixing.faults.filter((fault) => !isThis(fault)), { owner, kind, times }] }
+}
+
+type Part = TransactionOf<'mixingPart'>
+
+export const NO_FACTOR_PROOF =
+  'the decryption has no proof of its factors; the trustee needs a newer release of psephos'
+
+/** Checks that this part comes next. The author's signature is verified later, and the whole when all parts are there. */
+export function checkMixingPart(election: ElectionState, part: Part): Checked {
+  const { trustee, hash, index } = part
+  const { record, ceremony, mixnet } = election
+  const { draft, phase, mixing, decryptions } = record
+  if (mixing === undefined || mixnet === undefined || phase !== 'decrypting')
+    return refuse('wrong-phase', `the election is in phase ${phase}, and mixes no ballots`)
+  const place = trusteePlace(draft, trustee)
+  if (place === undefined)
+    return refuse('unknown-trustee', `the election has no trustee with the key ${toHex(trustee)}`)
+  const name = trusteeName(draft, place)
+  const owner = ownerOf(draft, ceremony, place)
+  if (owner === undefined)
+    return refuse('trustee-excluded', `${name} was left out of the ceremony and has no share`)
+  if (mixing.turn !== 0 && mixing.turn !== owner)
+    return refuse('wrong-step', `it is not the turn of ${name} to shuffle the ballots`)
+  if (mixing.turn === 0) {
+    if (decryptions.some((given) => given.owner === owner))
+      return refuse('decryption-exists', `${name} has published its decryption already`)
+    if (!neededOwners(record, ceremony).includes(owner))
+      return refuse('decryption-exists', 'enough partial decryptions are there; no more are needed')
+  }
+  const before = mixing.publications.find((one) => one.owner === owner)
+  const isSame = before !== undefined && equalBytes(before.hash, hash)
+  if (index !== (isSame ? before.parts : 0))
+    return refuse('wrong-step', `part ${index + 1} of ${name} does not come next`)
+  const step = checkStep(part, stepOf(record, part))
+  return step.ok ? checkContent(election, part) : step
+}
+
+/** Checks the length of a part, and that it has a proof of factors if, and only if, it needs one. */
+function checkContent(election: ElectionState, { index, content, factorProof }: Part): Checked {
+  const { mixing, safeguards } = election.record
+  const left = wholeBytes(election) - index * MAX_MIXING_PART_BYTES
+  const expected = Math.min(MAX_MIXING_PART_BYTES, left)
+  // Not `malformed`: the length depends on the state, and a peer at another height may expect another one.
+  if (content.length !== expected)
+    return refuse('wrong-step', `part ${index + 1} has ${content.length} bytes, not ${expected}`)
+  const needsProof = safeguards !== undefined && mixing?.turn === 0 && expected === left
+  if (needsProof === (factorProof !== undefined)) return ok(undefined)
+  return refuse(
+    'decryption-invalid',
+    needsProof ? NO_FACTOR_PROOF : 'only the last part of a decryption has a proof',
+  )
+}
+
+/** Length of the shuffle or decryption that the election waits for. */
+function wholeBytes(election: ElectionState): number {
+  const { record, tally } = election
+  const rows = mixedQuestions(record.draft)
+  return mixedOf(election).mixing.turn === 0
+    ? decryptionBytes(lengthsOf(tally!).reduce((sum, length) => sum + length, 0) + rows * record.voted)
+    : shuffleBytes(rows, record.voted)
+}
+
+function lengthsOf({ ciphertexts }: EncryptedTally): readonly number[] {
+  return ciphertexts.map(({ length }) => length)
+}
+
+/** Adds a part. The last one completes a shuffle or a decryption, which counts if its proofs verify. */
+export function applyMixingPart(
+  election: ElectionState,
+  { trustee, hash, index, content, signature, step = 0, factorProof }: Part,
+  moment: CeremonyMoment,
+  log: ChangeLog,
+): ElectionState {
+  const { draft } = election.record
+  const place = trusteePlace(draft, trustee)!
+  const owner = ownerOf(draft, election.ceremony, place)!
+  const started = index === 0 ? afterMixingStep(withoutParts(election, owner, log), place) : election
+  const { mixing, mixnet } = mixedOf(started)
+  const parts = [...(mixnet.parts.get(owner) ?? []), content]
+  const received = parts.reduce((sum, { length }) => sum + length, 0)
+  if (received < wholeBytes(election)) {
+    log.put(partKey(election.index, owner, index), content)
+    const others = mixing.publications.filter((one) => one.owner !== owner)
+    const before = mixing.publications.find((one) => one.owner === owner)
+    const publication = { owner, hash, parts: index + 1, digest: nextDigest(before?.digest, content) }
+    const publications = [...others, publication].sort((a, b) => a.owner - b.owner)
+    return withRecord(
+      { ...started, mixnet: { ...mixnet, parts: new Map(mixnet.parts).set(owner, parts) } },
+      { mixing: { ...mixing, publications } },
+    )
+  }
+  const whole = concatAll(parts)
+  const complete = withoutParts(started, owner, log)
+  const isPromised = equalBytes(sha256(whole), hash)
+  if (mixing.turn === 0)
+    return withDecryption(complete, owner, isPromised ? whole : undefined, factorProof, log)
+  const shuffle = isPromised ? verifiedShuffle(complete, whole) : undefined
+  if (shuffle === undefined) return passedOver(complete, 'false-shuffle', moment, log)
+  const noted = withSafeguards(complete, ({ shuffleSteps }) => ({
+    shuffleSteps: [...shuffleSteps, { owner, step }],
+  }))
+  return withShuffle(noted, shuffle, { whole, signature }, moment, log)
+}
+
+/** The commitment to a further part, after that to the ones before. */
+export function nextDigest(before: Uint8Array | undefined, part: Uint8Array): Uint8Array {
+  return sha256(concat(before ?? ZERO_ROOT, sha256(part)))
+}
+
+/** Drops the parts of a trustee. */
+function withoutParts(election: ElectionState, owner: number, log: ChangeLog): ElectionState {
+  const { mixing, mixnet } = mixedOf(election)
+  const dropped = mixnet.parts.get(owner)
+  if (dropped === undefined) return election
+  for (const index of dropped.keys()) log.remove(partKey(election.index, owner, index))
+  const parts = new Map(mixnet.parts)
+  parts.delete(owner)
+  const publications = mixing.publications.filter((one) => one.owner !== owner)
+  return withRecord({ ...election, mixnet: { ...mixnet, parts } }, { mixing: { ...mixing, publications } })
+}
+
+function verifiedShuffle(
+  { election, mixnet, record }: ElectionState,
+  whole: Uint8Array,
+): Shuffle | undefined {
+  assert(election !== undefined && mixnet !== undefined, 'an election whose ballots are mixed was opened')
+  const before = presentRows(mixnet)
+  const shuffle = decodeShuffle(whole, before.length, record.voted)
+  if (!shuffle.ok) return undefined
+  const { ciphertexts, proofs } = shuffle.value
+  const isRight = before.every(
+    (row, i) => shuffleProblem(election, row, ciphertexts[i]!, proofs[i]!) === undefined,
+  )
+  return isRight ? shuffle.value : undefined
+}
+
+function withShuffle(
+  election: ElectionState,
+  shuffle: Shuffle,
+  { whole, signature }: { readonly whole: Uint8Array; readonly signature: Uint8Array },
+  moment: CeremonyMoment,
+  log: ChangeLog,
+): ElectionState {
+  const { mixing, mixnet } = mixedOf(election)
+  const { turn: owner, shuffles } = mixing
+  log.put(mixedKey(election.index, shuffles.length), whole)
+  const payload = payloadHash(ownedDecryptionJson(owner, payloadHash(shuffleJson(shuffle))))
+  const next = withRecord(
+    { ...election, mixnet: { ...mixnet, shuffles: [...mixnet.shuffles, shuffle] } },
+    { board: nextEvent(election.record.board, 'Shuffle', payload).head },
+  )
+  return nextTurn(
+    next,
+    { ...mixing, shuffles: [...shuffles, { owner, hash: sha256(whole), signature }] },
+    moment,
+  )
+}
+
+/** Cache by the shuffles, because decoding the points takes longer than all else. */
+const tallies = new WeakMap<Mixnet['shuffles'], EncryptedTally>()
+
+/** The tally that the trustees decrypt: the sums, and the ciphertexts of the last shuffle. */
+export function tallyToDecrypt({ record, tally, mixnet }: ElectionState): EncryptedTally {
+  assert(tally !== undefined && mixnet !== undefined, 'an election whose ballots are mixed has a tally')
+  const known = tallies.get(mixnet.shuffles)
+  if (known !== undefined) return known
+  const mixed = mixedTally(record.draft.questions, tally, presentRows(mixnet))
+  tallies.set(mixnet.shuffles, mixed)
+  return mixed
+}
+
+/** Adds a trustee's decryption, or notes that it is false. */
+function withDecryption(
+  election: ElectionState,
+  owner: number,
+  whole: Uint8Array | undefined,
+  factorProof: Uint8Array | undefined,
+  log: ChangeLog,
+): ElectionState {
+  const { record, ceremony } = election
+  const { mixing, mixnet } = mixedOf(election)
+  const tally = tallyToDecrypt(election)
+  const decoded = whole && decodeLongDecryption(whole, lengthsOf(tally))
+  const key = verificationKeyOf(record.draft, ceremony, owner)
+  if (
+    whole === undefined ||
+    decoded?.ok !== true ||
+    !verifyPartialDecryption(election.election!, tally, key, decoded.value).ok ||
+    (factorProof !== undefined &&
+      !verifyCheckedFactors(election.election!, tally, key, decoded.value.factors, factorProof))
+  )
+    return withRecord(election, { mixing: withFault(mixing, owner, 'false-decryption') })
+  log.put(mixedKey(election.index, mixing.shuffles.length + record.decryptions.length), whole)
+  const json = anyDecryptionJson(record.draft.questions, decoded.value)
+  const payload = payloadHash(ownedDecryptionJson(owner, payloadHash(json)))
+  const next = withRecord(
+    {
+      ...withFactorProof(election, owner, factorProof),
+      mixnet: { ...mixnet, decryptions: [...mixnet.decryptions, decoded.value] },
+    },
+    {
+      decryptions: [...record.decryptions, { owner, decryption: sha256(whole) }],
+      board: nextEvent(record.board, 'PartialDecryption', payload).head,
+    },
+  )
+  return areDecryptionsComplete(next.record, ceremony) ? withMixedResult(next, tally) : next
+}
+
+function withMixedResult(election: ElectionState, tally: EncryptedTally): ElectionState {
+  const { record, ceremony } = election
+  const { mixing } = mixedOf(election)
+  const { questions } = record.draft
+  const trustees = trusteesOf(record.draft, ceremony)
+  const result = computeAnyResult(questions, trustees, tally, ownedDecryptions(election), record.votedWeight)
+  // Only a false factor from before protocol version 4 can cause this. The election ends, and the network continues.
+  if (!result.ok)
+    return withRecord(election, { phase: 'abandoned', reason: `no result: ${result.error.detail}` })
+  const { counts, votes } = splitResult(result.value)
+  return withRecord(election, {
+    phase: 'tallied',
+    result: counts,
+    mixing: { ...mixing, votes },
+    board: nextEvent(record.board, 'Result', payloadHash(anyResultJson(questions, result.value))).head,
+  })
+}
+
+function ownedDecryptions(
+  election: ElectionState,
+): readonly { readonly owner: number; readonly decryption: PartialDecryption }[] {
+  const { decryptions } = mixedOf(election).mixnet
+  return election.record.decryptions.map(({ owner }, i) => ({ owner, decryption: decryptions[i]! }))
+}

@@ -1,0 +1,93 @@
+/**
+ * The ciphertexts of questions for rankings and grades (`NonHomomorphic`). Those of each ballot stay apart until the closing; then the trustees shuffle them
+ * (mixing.ts). The record has only their hashes, because there may be megabytes of them.
+ */
+import { assert, concatAll } from '../../base/index.ts'
+import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
+import { anyTallyJson, sortedRow, withNumbers } from '../../election/any/index.ts'
+import {
+  type AnyBallot,
+  type AnyQuestion,
+  type EncryptedTally,
+  isNumbers,
+  isNumbersAnswer,
+} from '../../election/index.ts'
+import { type ElectionState, isStruckOff, type Mixnet } from '../state/election-state.ts'
+import { type ChangeLog, numbersKey } from '../state/image.ts'
+import { withValues } from '../state/list-tree.ts'
+import type { ElectionDraft } from '../types.ts'
+
+const CIPHERTEXT_BYTES: number = 2 * POINT_BYTES
+
+/** Number of questions for rankings and grades. */
+export function mixedQuestions({ questions }: Pick<ElectionDraft, 'questions'>): number {
+  return questions.filter(isNumbers).length
+}
+
+/** Keeps the encrypted numbers of a block's ballots, by the voter's place on the roll, in place of those of earlier ballots. */
+export function withBallotNumbers(
+  election: ElectionState,
+  cast: ReadonlyMap<number, { readonly ballot: AnyBallot }>,
+  log: ChangeLog,
+): ElectionState {
+  if (election.record.mixing === undefined) return election
+  // Copied once a block: a copy for each ballot takes half a minute for 10,000 of them.
+  const numbers = new Map(election.numbers)
+  const hashes: (readonly [number, Uint8Array])[] = []
+  for (const [place, { ballot }] of cast) {
+    const bytes = concatAll(
+      ballot.answers.flatMap((answer) =>
+        isNumbersAnswer(answer) ? [answer.choices.alpha, answer.choices.beta] : [],
+      ),
+    )
+    log.put(numbersKey(election.index, place), bytes)
+    numbers.set(place, bytes)
+    hashes.push([place, sha256(bytes)])
+  }
+  hashes.sort(([a], [b]) => a - b)
+  return { ...election, numbers, numbersHashes: withValues(election.numbersHashes, hashes) }
+}
+
+/** The rows of the tally: the numbers of all ballots that count, in the order that Belenios demands. */
+export function castRows(election: ElectionState): Mixnet['rows'] {
+  const { numbers, record } = election
+  const cast = [...numbers].flatMap(([place, bytes]) => (isStruckOff(election, place) ? [] : [bytes]))
+  assert(cast.length === record.voted, 'every ballot that counts has its numbers')
+  return Array.from({ length: mixedQuestions(record.draft) }, (_, row) => {
+    const ciphertexts = cast.map((bytes) => {
+      const ciphertext = bytes.subarray(row * CIPHERTEXT_BYTES, (row + 1) * CIPHERTEXT_BYTES)
+      return { alpha: ciphertext.subarray(0, POINT_BYTES), beta: ciphertext.subarray(POINT_BYTES) }
+    })
+    return sortedRow(ciphertexts)
+  })
+}
+
+/** The tally with these rows of ciphertexts in place of the empty ones. */
+export function mixedTally(
+  questions: readonly AnyQuestion[],
+  tally: EncryptedTally,
+  rows: Mixnet['rows'],
+): EncryptedTally {
+  let next = 0
+  const all = questions.map((question) => (isNumbers(question) ? rows[next++]! : []))
+  const mixed = withNumbers(tally, questions, all)
+  assert(mixed !== undefined, 'the ciphertexts of verified ballots and shuffles are valid')
+  return mixed
+}
+
+/** The JSON of the tally when the ballots are complete. */
+export function castTallyJson(election: ElectionState): string {
+  const { record, tally, mixnet } = election
+  assert(tally !== undefined, 'an open election has a tally')
+  const { questions } = record.draft
+  const isMixed = record.mixing !== undefined
+  return anyTallyJson(
+    questions,
+    isMixed ? mixedTally(questions, tally, mixnet?.rows ?? castRows(election)) : tally,
+  )
+}
+
+/** The ciphertexts that come next: those of the last shuffle, or of the ballots. */
+export function presentRows({ rows, shuffles }: Mixnet): Mixnet['rows'] {
+  return shuffles.at(-1)?.ciphertexts ?? rows
+}

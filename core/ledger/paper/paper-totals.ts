@@ -1,0 +1,137 @@
+/**
+ * The totals of the paper ballots, which registrars state after the closing. They are the result on paper
+ * once as many registrars agree as must sign the roll. Nothing else in the election depends on them.
+ *
+ * From protocol version 4 on, agreed totals stand until as many registrars agree on others. Only statements
+ * made since the last agreement count for that. Otherwise one registrar could change the result by joining an
+ * old mistake of another.
+ */
+import { ok, refuse } from '../../base/index.ts'
+import { type AnyQuestion, choiceCount, isLists, isNumbers } from '../../election/index.ts'
+import { MAX_PAPER_STATEMENTS, MAX_TOTAL_WEIGHT } from '../limits.ts'
+import { type ElectionState, withRecord } from '../state/election-state.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import type { ElectionRecord, Paper, PaperAgreement, PaperTotals } from '../types.ts'
+import { numberOf, paperOf } from './paper.ts'
+
+/**
+ * Checks a statement without its signature and the phase. With `hasLimits`, the totals must not exceed the
+ * roll, and the statements of a registrar are limited.
+ */
+export function checkPaperTotals(
+  { record }: ElectionState,
+  { registrar, number, totals }: TransactionOf<'paperTotals'>,
+  hasLimits: boolean,
+): Checked {
+  const own = numberOf(record.draft, registrar)
+  const last = record.paper?.totals.find((stated) => stated.registrar === own)
+  if (number <= (last?.number ?? 0))
+    return refuse('stale-totals', `this registrar has stated totals number ${last?.number ?? 0} since`)
+  if (hasLimits && number > MAX_PAPER_STATEMENTS)
+    return refuse('totals-invalid', `a registrar can state totals at most ${MAX_PAPER_STATEMENTS} times`)
+  const fault = formFault(record, totals) ?? (hasLimits ? excessOverRoll(record, totals) : undefined)
+  return fault === undefined ? ok(undefined) : refuse('totals-invalid', fault)
+}
+
+/** Returns how many votes one ballot can give in a question whose votes are added up. */
+function votesOf(question: AnyQuestion): bigint {
+  if (isNumbers(question)) return 0n
+  return BigInt(isLists(question) ? choiceCount(question) : Math.max(1, question.max))
+}
+
+/** Whether voters with so many votes altogether cannot give these counts. */
+function exceeds(row: readonly bigint[], question: AnyQuestion, votes: bigint): boolean {
+  const sum = row.reduce((before, count) => before + count, 0n)
+  return row.some((count) => count > votes) || sum > votes * votesOf(question)
+}
+
+function formFault({ draft, roll }: ElectionRecord, { ballots, counts }: PaperTotals): string | undefined {
+  if (counts.length !== draft.questions.length)
+    return `counts for ${counts.length} questions, the election has ${draft.questions.length}`
+  for (const [i, question] of draft.questions.entries()) {
+    const row = counts[i]!
+    const place = `question ${i + 1}`
+    if (row.length !== choiceCount(question))
+      return `${place}: ${row.length} counts, there are ${choiceCount(question)} choices`
+    if (row.some((count) => count > MAX_TOTAL_WEIGHT)) return `${place}: a count beyond ${MAX_TOTAL_WEIGHT}`
+    if (roll?.isWeighted !== true && exceeds(row, question, BigInt(ballots)))
+      return `${place}: more than ${ballots} ballots can give`
+  }
+  return undefined
+}
+
+/**
+ * Says how totals exceed the roll; undefined if they do not. A ticket may stand for a voter who is not on the
+ * roll.
+ */
+export function excessOverRoll(
+  { draft, roll, tickets }: ElectionRecord,
+  { ballots, counts }: PaperTotals,
+): string | undefined {
+  const byTicket = tickets === undefined ? 0 : tickets.absent + tickets.opened + tickets.waiting
+  const voters = (roll?.voters ?? 0) + byTicket
+  if (ballots > voters) return `${ballots} paper ballots, but the election has at most ${voters} voters`
+  // The record does not have the weights of voters without a credential.
+  if (roll?.isWeighted !== true || byTicket > 0) return undefined
+  const at = draft.questions.findIndex((question, i) => exceeds(counts[i] ?? [], question, roll.totalWeight))
+  return at < 0
+    ? undefined
+    : `question ${at + 1}: more than the ${roll.totalWeight} votes of the roll can give`
+}
+
+export function applyPaperTotals(
+  election: ElectionState,
+  { registrar, number, totals }: TransactionOf<'paperTotals'>,
+): ElectionState {
+  const { draft, safeguards } = election.record
+  const own = numberOf(draft, registrar)
+  const before = paperOf(election.record)
+  const others = before.totals.filter((stated) => stated.registrar !== own)
+  const stated = [...others, { registrar: own, number, totals }].sort((a, b) => a.registrar - b.registrar)
+  const next = withRecord(election, { paper: { ...before, totals: stated } })
+  if (safeguards === undefined) return next
+  const isStanding = safeguards.agreement !== undefined && isSame(safeguards.agreement.totals, totals)
+  const agreeing = unspentStatements(next.record).filter((one) => isSame(one.totals, totals))
+  if (isStanding || agreeing.length < draft.registrarThreshold) return next
+  return withRecord(next, { safeguards: { ...safeguards, agreement: agreementOn(next.record, totals) } })
+}
+
+/**
+ * Returns the registrars' latest statements that can still count towards other totals than the agreed ones.
+ */
+export function unspentStatements({ paper, safeguards }: ElectionRecord): Paper['totals'] {
+  const spent = safeguards?.agreement?.numbers ?? []
+  return (paper?.totals ?? []).filter(({ registrar, number }) => number > (spent[registrar] ?? 0))
+}
+
+/**
+ * Returns the result on paper; undefined if too few registrars have agreed on totals that the roll can give.
+ */
+export function agreedTotals(record: ElectionRecord): PaperTotals | undefined {
+  return record.safeguards === undefined ? agreementOf(record)?.totals : record.safeguards.agreement?.totals
+}
+
+/**
+ * Returns the agreement by the rule of older versions: the only totals on which enough latest statements
+ * agree.
+ */
+export function agreementOf(record: ElectionRecord): PaperAgreement | undefined {
+  const all = (record.paper?.totals ?? []).map(({ totals }) => totals)
+  const agreed = all.filter(
+    (totals) => all.filter((other) => isSame(other, totals)).length >= record.draft.registrarThreshold,
+  )
+  const [first] = agreed
+  if (first === undefined || !agreed.every((totals) => isSame(totals, first))) return undefined
+  return excessOverRoll(record, first) === undefined ? agreementOn(record, first) : undefined
+}
+
+function agreementOn({ draft, paper }: ElectionRecord, totals: PaperTotals): PaperAgreement {
+  const numbers = draft.registrars.map(
+    (_, registrar) => paper?.totals.find((stated) => stated.registrar === registrar)?.number ?? 0,
+  )
+  return { totals, numbers }
+}
+
+function isSame(one: PaperTotals, other: PaperTotals): boolean {
+  return one.ballots === other.ballots && one.counts.join('|') === other.counts.join('|')
+}

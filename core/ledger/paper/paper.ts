@@ -1,0 +1,144 @@
+/**
+ * Votes on paper beside electronic ballots. A voter who votes on paper is struck off. From then on none of that voter's electronic ballots
+ * counts, whether cast before or after.
+ *
+ * Each registrar submits its own lists of voters, in any order. A voter is struck off when as many registrars have named the voter as must
+ * sign the roll. No entry can be taken back.
+ *
+ * In the list of counting ballots, such a voter has the value {@link STRUCK_OFF}, so every proof of which ballot counts also proves that. A
+ * ballot that had counted is subtracted from the tally at once, and never decrypted on its own. sorting.ts removes it from the board.
+ */
+import { equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
+import { compareCredentials } from '../../election/index.ts'
+import { MAX_STRIKES } from '../limits.ts'
+import { ZERO_ROOT } from '../proofs/merkle.ts'
+import { placeOf, weightAt } from '../roll/roll.ts'
+import {
+  countingBallot,
+  type ElectionState,
+  STRUCK_OFF,
+  type TallyChanges,
+  withRecord,
+} from '../state/election-state.ts'
+import { type ChangeLog, strikeKey } from '../state/image.ts'
+import { type ListTree, valueAt, withValue } from '../state/list-tree.ts'
+import type { Checked, Rejection, TransactionOf } from '../transactions/transaction.ts'
+import type { Unsigned } from '../transactions/transaction-ssz.ts'
+import type { ElectionDraft, ElectionRecord, Paper } from '../types.ts'
+
+/** Returns the record's figures about paper, which are all zero before the first strike or statement. */
+export function paperOf({ draft, paper }: ElectionRecord): Paper {
+  const none = { named: 0, struck: 0, withdrawn: 0, leftOut: 0, totals: [] }
+  return paper ?? { strikesRoot: ZERO_ROOT, lists: draft.registrars.map(() => 0), ...none }
+}
+
+/** The number of a registrar in the draft. */
+export function numberOf({ registrars }: ElectionDraft, registrar: Uint8Array): number {
+  return registrars.findIndex((key) => equalBytes(key, registrar))
+}
+
+function strikersAt(strikes: ListTree, place: number): number {
+  return new DataView(valueAt(strikes, place).buffer).getUint32(0, true)
+}
+
+/** Encodes the registrars that struck off a voter: bit n is registrar n of the draft. The durable image has the first four bytes. */
+export function strikersValue(strikers: number): Uint8Array {
+  const value = new Uint8Array(32)
+  new DataView(value.buffer).setUint32(0, strikers, true)
+  return value
+}
+
+export function strikersCount(strikers: number): number {
+  let count = 0
+  for (let rest = strikers >>> 0; rest !== 0; rest >>>= 1) count += rest & 1
+  return count
+}
+
+/** Checks a list of voters to strike off, without its signature. The phase must be checked before. */
+export function checkRollStrike(
+  { roll, strikes, record }: ElectionState,
+  { registrar, credentials }: TransactionOf<'rollStrike'>,
+): Checked {
+  if (credentials.length < 1 || credentials.length > MAX_STRIKES)
+    return refuse('strike-invalid', `${credentials.length} voters in a list, allowed are 1 to ${MAX_STRIKES}`)
+  const bit = 1 << numberOf(record.draft, registrar)
+  let isNew = false
+  for (const [i, credential] of credentials.entries()) {
+    if (i > 0 && compareCredentials(credentials[i - 1]!, credential) >= 0)
+      return refuse('strike-invalid', `voter ${i} of the list does not ascend: unsorted or twice there`)
+    const place = roll && placeOf(roll, credential)
+    if (place === undefined)
+      return refuse('unknown-credential', `the credential ${toHex(credential)} is not on the roll`)
+    isNew ||= (strikersAt(strikes, place) & bit) === 0
+  }
+  return isNew
+    ? ok(undefined)
+    : refuse('already-struck', 'this registrar has struck off all voters of the list before')
+}
+
+export function applyRollStrike(
+  election: ElectionState,
+  { registrar, credentials }: TransactionOf<'rollStrike'>,
+  tally: TallyChanges,
+  log: ChangeLog,
+): Result<ElectionState, Rejection> {
+  const number = numberOf(election.record.draft, registrar)
+  const next = struckOff(election, credentials, (1 << number) >>> 0, tally, log)
+  const paper = paperOf(next.record)
+  const lists = paper.lists.with(number, paper.lists[number]! + 1)
+  return ok(withRecord(next, { paper: { ...paper, lists } }))
+}
+
+/** Notes that these registrars (bit n is registrar n of the draft) have struck off voters. Those whom enough have struck off lose their ballot. Skips credentials that are not on the roll. */
+export function struckOff(
+  election: ElectionState,
+  credentials: readonly Uint8Array[],
+  by: number,
+  tally: TallyChanges,
+  log: ChangeLog,
+): ElectionState {
+  const { index, roll, record } = election
+  const { registrarThreshold } = record.draft
+  let { strikes, counting } = election
+  let { voted, votedWeight } = record
+  const before = paperOf(record)
+  let { named, struck, withdrawn } = before
+  for (const credential of credentials) {
+    const place = placeOf(roll!, credential)
+    if (place === undefined) continue
+    const known = strikersAt(strikes, place)
+    const strikers = (known | by) >>> 0
+    if (strikers === known) continue
+    strikes = withValue(strikes, place, strikersValue(strikers))
+    log.put(strikeKey(index, place), strikersValue(strikers).subarray(0, 4))
+    if (known === 0) named += 1
+    if (strikersCount(known) >= registrarThreshold || strikersCount(strikers) < registrarThreshold) continue
+    struck += 1
+    const ballot = countingBallot(election, place)
+    if (ballot !== undefined) {
+      const weight = weightAt(roll!, place)
+      tally.withdraw(ballot, weight)
+      withdrawn += 1
+      voted -= 1
+      votedWeight -= weight
+    }
+    counting = withValue(counting, place, STRUCK_OFF)
+  }
+  const paper: Paper = { ...before, named, struck, withdrawn }
+  return withRecord({ ...election, strikes, counting }, { voted, votedWeight, paper })
+}
+
+/** Splits voters into unsigned lists within the limits. `credentials` may have any order, but no duplicates. */
+export function splitStrikes(
+  uuid: string,
+  registrar: Uint8Array,
+  credentials: readonly Uint8Array[],
+): readonly Unsigned<TransactionOf<'rollStrike'>>[] {
+  const sorted = [...credentials].sort(compareCredentials)
+  return Array.from({ length: Math.ceil(sorted.length / MAX_STRIKES) }, (_, i) => ({
+    kind: 'rollStrike',
+    uuid,
+    registrar,
+    credentials: sorted.slice(i * MAX_STRIKES, (i + 1) * MAX_STRIKES),
+  }))
+}

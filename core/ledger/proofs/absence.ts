@@ -1,0 +1,133 @@
+/**
+ * Proofs of absence against a certified state root (T26): no election has a uuid, a board has no ballot with an id, a roll has no
+ * credential. A client can believe one peer that sends such a proof, because no peer can prove a false absence. Verifiers accept hostile
+ * values.
+ */
+import { equalBytes, refuse } from '../../base/index.ts'
+import { compareCredentials, type RollEntry } from '../../election/index.ts'
+import { isOnRoll, placeFor, rollBranch, rollEntry } from '../roll/roll.ts'
+import { boardPosition, idAt } from '../state/election-state.ts'
+import { type AbsenceProof, isAbsent, proveAbsence, rootOfAbsence } from '../state/id-trie.ts'
+import {
+  findElection,
+  STATE_DEPTH,
+  type State,
+  UUIDS_FIELD,
+  uuidAt,
+  uuidKey,
+  uuidsBranch,
+} from '../state/state.ts'
+import type { ElectionRecord } from '../types.ts'
+import { isUnder, ROOT_BYTES, type Verified, verdict } from './merkle.ts'
+
+/** Proof that no election has a uuid: the uuid's path in the set of uuids, and the branch from that set to the state root. */
+export interface NoElectionProof extends AbsenceProof {
+  readonly branch: readonly Uint8Array[]
+}
+
+export interface ProvedEntry extends RollEntry {
+  readonly branch: readonly Uint8Array[]
+}
+
+/** Proof that a roll lacks a credential: its neighbours among the ascending entries. One is missing at either end, both if there is no roll. */
+export interface NotOnRollProof {
+  readonly place: number
+  readonly before?: ProvedEntry
+  readonly behind?: ProvedEntry
+}
+
+export function proveNoElection(state: State, uuid: string): NoElectionProof | undefined {
+  if (findElection(state, uuid) !== undefined) return undefined
+  const { places } = state.inside
+  return { ...proveAbsence(places, uuidKey(uuid), uuidAt(state)), branch: uuidsBranch(state) }
+}
+
+export function verifyNoElection(
+  stateRoot: Uint8Array,
+  uuid: string,
+  { branch, ...path }: NoElectionProof,
+): Verified {
+  const root = rootOfAbsence(path, uuidKey(uuid))
+  return verdict(
+    root !== undefined && isUnder(stateRoot, STATE_DEPTH, UUIDS_FIELD, root, branch),
+    'the state root does not commit to the absence of this election',
+  )
+}
+
+/** Verifies that this state root commits to an empty set of elections. The proof of absence of any uuid shows that, if its path is empty. */
+export function verifyNoElections(stateRoot: Uint8Array, proof: NoElectionProof): Verified {
+  return proof.siblings.length === 0 && proof.bucket.length === 0
+    ? verifyNoElection(stateRoot, '', proof)
+    : refuse('bad-proof', 'the set of elections is not empty')
+}
+
+export function proveNotOnBoard(state: State, uuid: string, ballotId: Uint8Array): AbsenceProof | undefined {
+  const election = findElection(state, uuid)
+  if (election === undefined || boardPosition(election, ballotId) !== undefined) return undefined
+  return proveAbsence(election.seen, ballotId, idAt(election))
+}
+
+/** Verifies that a verified record commits to the absence of this ballot from the board. */
+export function verifyNotOnBoard(
+  { idsRoot }: Pick<ElectionRecord, 'idsRoot'>,
+  ballotId: Uint8Array,
+  proof: AbsenceProof,
+): Verified {
+  const isProved = isAbsent(idsRoot, ballotId, proof)
+  return verdict(isProved, 'the record does not commit to the absence of this ballot')
+}
+
+export function proveNotOnRoll(
+  state: State,
+  uuid: string,
+  credential: Uint8Array,
+): NotOnRollProof | undefined {
+  const election = findElection(state, uuid)
+  if (election === undefined) return undefined
+  const { roll } = election
+  if (roll === undefined) return { place: 0 }
+  const entryAt = (at: number): ProvedEntry => ({ ...rollEntry(roll, at), branch: rollBranch(roll, at) })
+  const place = placeFor(roll, credential)
+  if (place < roll.voters && equalBytes(rollEntry(roll, place).credential, credential)) return undefined
+  return {
+    place,
+    ...(place === 0 ? {} : { before: entryAt(place - 1) }),
+    ...(place === roll.voters ? {} : { behind: entryAt(place) }),
+  }
+}
+
+/** Verifies that a verified record commits to the absence of this credential from the roll. Without an accepted roll, every credential is absent. */
+export function verifyNotOnRoll(
+  { roll }: Pick<ElectionRecord, 'roll'>,
+  credential: Uint8Array,
+  proof: NotOnRollProof,
+): Verified {
+  const { place, before, behind } = proof
+  return verdict(
+    roll === undefined
+      ? place === 0 && before === undefined && behind === undefined
+      : isBetween(roll, credential, proof),
+    'the record does not commit to the absence of this credential',
+  )
+}
+
+/** Whether the proved neighbours of a place on the roll leave no room for the credential. */
+function isBetween(
+  { root, voters }: NonNullable<ElectionRecord['roll']>,
+  credential: Uint8Array,
+  { place, before, behind }: NotOnRollProof,
+): boolean {
+  if (credential.length !== ROOT_BYTES || !Number.isSafeInteger(place) || place < 0 || place > voters)
+    return false
+  const isThere = (entry: ProvedEntry | undefined, at: number): entry is ProvedEntry =>
+    entry !== undefined && isOnRoll(root, entry, at, entry.branch)
+  const isBefore =
+    place === 0
+      ? before === undefined
+      : isThere(before, place - 1) && compareCredentials(before.credential, credential) < 0
+  const isBehind =
+    place === voters
+      ? behind === undefined
+      : isThere(behind, place) && compareCredentials(credential, behind.credential) < 0
+  return isBefore && isBehind
+}

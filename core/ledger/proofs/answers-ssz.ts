@@ -1,0 +1,94 @@
+/** The SSZ form of the proofs in answers.ts, used in peers' answers and in receipts. Decoders check the form only; answers.ts verifies the content. */
+import * as ssz from '../../base/ssz/index.ts'
+import * as limits from '../limits.ts'
+import { MAX_BUCKET_IDS, MAX_TRIE_SIBLINGS } from '../state/id-trie.ts'
+import { RECORD_BRANCH_LENGTH, STATE_DEPTH } from '../state/state.ts'
+import type { ProvedEntry } from './absence.ts'
+import type { BallotProof, BoardGrowthProof, ElectionProof, SummaryProof } from './answers.ts'
+import { OUTLINE } from './outline.ts'
+import type { GovernanceProof, ValidatorsProof } from './proofs.ts'
+
+const hashes = (limit: number): ssz.Schema<readonly Uint8Array[]> => ssz.listOf(ssz.BYTES32, limit)
+
+const PATH = { siblings: hashes(MAX_TRIE_SIBLINGS), bucket: hashes(MAX_BUCKET_IDS) }
+const ENTRY = { credential: ssz.BYTES32, weight: ssz.BIG_UINT64 }
+const NEIGHBOUR = ssz.optional(
+  ssz.container<ProvedEntry>({ ...ENTRY, branch: hashes(limits.ROLL_DEPTH + 1) }),
+)
+const OUTLINED: ssz.Fields<SummaryProof> = {
+  outline: ssz.optional(OUTLINE),
+  absence: ssz.optional(ssz.container({ ...PATH, branch: hashes(STATE_DEPTH) })),
+}
+
+const elections: ssz.Codec<ElectionProof> = ssz.codecOf(
+  ssz.container({
+    record: ssz.optional(
+      ssz.container({
+        record: ssz.bytesUpTo(limits.MAX_RECORD_BYTES),
+        index: ssz.UINT32,
+        branch: hashes(RECORD_BRANCH_LENGTH),
+      }),
+    ),
+    ceremony: ssz.optional(ssz.bytesUpTo(limits.MAX_CEREMONY_BYTES)),
+    absence: OUTLINED.absence,
+  }),
+  limits.MAX_ELECTION_PROOF_BYTES,
+)
+const summaries: ssz.Codec<SummaryProof> = ssz.codecOf(ssz.container(OUTLINED), limits.MAX_SMALL_PROOF_BYTES)
+const ballots: ssz.Codec<BallotProof> = ssz.codecOf(
+  ssz.container({
+    ...OUTLINED,
+    onBoard: ssz.optional(
+      ssz.container({ ballotId: ssz.BYTES32, position: ssz.UINT32, branch: hashes(limits.BOARD_DEPTH + 1) }),
+    ),
+    notOnBoard: ssz.optional(ssz.container(PATH)),
+    counting: ssz.optional(
+      ssz.container({
+        entry: ssz.container(ENTRY),
+        place: ssz.UINT32,
+        rollBranch: hashes(limits.ROLL_DEPTH + 1),
+        ballotId: ssz.BYTES32,
+        countingBranch: hashes(limits.ROLL_DEPTH + 1),
+      }),
+    ),
+    notOnRoll: ssz.optional(ssz.container({ place: ssz.UINT32, before: NEIGHBOUR, behind: NEIGHBOUR })),
+  }),
+  limits.MAX_SMALL_PROOF_BYTES,
+)
+const growths: ssz.Codec<BoardGrowthProof> = ssz.codecOf(
+  ssz.container({
+    ...OUTLINED,
+    growth: ssz.optional(ssz.container({ ballotId: ssz.BYTES32, branch: hashes(limits.BOARD_DEPTH + 1) })),
+  }),
+  limits.MAX_SMALL_PROOF_BYTES,
+)
+const validators: ssz.Codec<ValidatorsProof> = ssz.codecOf(
+  ssz.container({
+    keys: hashes(limits.MAX_VALIDATORS),
+    convictions: ssz.bytesUpTo(limits.MAX_SMALL_PROOF_BYTES),
+    branch: hashes(STATE_DEPTH),
+  }),
+  limits.MAX_SMALL_PROOF_BYTES,
+)
+const governances: ssz.Codec<GovernanceProof> = ssz.codecOf(
+  ssz.container({
+    keys: hashes(limits.MAX_VALIDATORS),
+    governance: ssz.bytesUpTo(limits.MAX_GOVERNANCE_BYTES),
+    amendments: ssz.bytesUpTo(limits.MAX_AMENDMENTS_BYTES),
+    branch: hashes(STATE_DEPTH - 1),
+  }),
+  limits.MAX_GOVERNANCE_PROOF_BYTES,
+)
+
+export const encodeElectionProof: ssz.Encode<ElectionProof> = elections.encode
+export const decodeElectionProof: ssz.Decode<ElectionProof> = elections.decode
+export const encodeSummaryProof: ssz.Encode<SummaryProof> = summaries.encode
+export const decodeSummaryProof: ssz.Decode<SummaryProof> = summaries.decode
+export const encodeBallotProof: ssz.Encode<BallotProof> = ballots.encode
+export const decodeBallotProof: ssz.Decode<BallotProof> = ballots.decode
+export const encodeBoardGrowthProof: ssz.Encode<BoardGrowthProof> = growths.encode
+export const decodeBoardGrowthProof: ssz.Decode<BoardGrowthProof> = growths.decode
+export const encodeValidatorsProof: ssz.Encode<ValidatorsProof> = validators.encode
+export const decodeValidatorsProof: ssz.Decode<ValidatorsProof> = validators.decode
+export const encodeGovernanceProof: ssz.Encode<GovernanceProof> = governances.encode
+export const decodeGovernanceProof: ssz.Decode<GovernanceProof> = governances.decode

@@ -1,0 +1,245 @@
+/**
+ * The questions that a client can ask about elections, and the proofs that answer them. A proof shows either the value or its absence. Each
+ * one rests on a single certified state root and names the election in question. Proofs stay small, because they outline a record if only
+ * some of its fields matter. Verifiers accept hostile values. They return undefined if there is proof that the election does not exist.
+ */
+import { equalBytes, ok, present, refuse } from '../../base/index.ts'
+import type { AbsenceProof } from '../state/id-trie.ts'
+import type { State } from '../state/state.ts'
+import type { BoardProof, Ceremony, CountingProof, ElectionRecord, RecordProof } from '../types.ts'
+import {
+  type NoElectionProof,
+  type NotOnRollProof,
+  proveNoElection,
+  proveNotOnBoard,
+  proveNotOnRoll,
+  verifyNoElection,
+  verifyNotOnBoard,
+  verifyNotOnRoll,
+} from './absence.ts'
+import { type BoardSize, type GrowthProof, proveExtends, verifyExtends } from './growth.ts'
+import type { Verified } from './merkle.ts'
+import {
+  type ElectionSummary,
+  type Outline,
+  type OutlineField,
+  type OutlineProof,
+  proveOutline,
+  SUMMARY_FIELDS,
+  verifyOutline,
+} from './outline.ts'
+import {
+  proveCeremony,
+  proveCounting,
+  proveOnBoard,
+  proveRecord,
+  verifyCeremony,
+  verifyCounting,
+  verifyOnBoard,
+  verifyRecord,
+} from './proofs.ts'
+
+// ---- an election, whole ---------------------------------------------------------------------------------------------
+
+export interface ElectionProof {
+  readonly record?: RecordProof
+  readonly ceremony?: Uint8Array
+  readonly absence?: NoElectionProof
+}
+
+export function proveElection(state: State, uuid: string): ElectionProof {
+  const absence = proveNoElection(state, uuid)
+  if (absence !== undefined) return { absence }
+  return present({ record: proveRecord(state, uuid), ceremony: proveCeremony(state, uuid) })
+}
+
+export function verifyElection(
+  stateRoot: Uint8Array,
+  uuid: string,
+  proof: ElectionProof,
+): Verified<{ readonly record: ElectionRecord; readonly ceremony: Ceremony } | undefined> {
+  if (proof.record === undefined) return absent(stateRoot, uuid, proof.absence)
+  const record = verifyRecord(stateRoot, proof.record)
+  if (!record.ok) return refuse('bad-proof', `record: ${record.error.detail}`)
+  if (record.value.draft.uuid !== uuid)
+    return refuse('bad-proof', `the record is of election ${record.value.draft.uuid}`)
+  if (proof.ceremony === undefined) return refuse('bad-proof', 'a record without its ceremony')
+  const ceremony = verifyCeremony(record.value, proof.ceremony)
+  return ceremony.ok
+    ? ok({ record: record.value, ceremony: ceremony.value })
+    : refuse('bad-proof', `ceremony: ${ceremony.error.detail}`)
+}
+
+function absent(
+  stateRoot: Uint8Array,
+  uuid: string,
+  proof: NoElectionProof | undefined,
+): Verified<undefined> {
+  if (proof === undefined) return refuse('bad-proof', 'neither an election nor a proof that there is none')
+  const verified = verifyNoElection(stateRoot, uuid, proof)
+  return verified.ok ? ok(undefined) : verified
+}
+
+// ---- an election, in outline ----------------------------------------------------------------------------------------
+
+export interface SummaryProof {
+  readonly outline?: OutlineProof
+  readonly absence?: NoElectionProof
+}
+
+export function proveSummary(state: State, uuid: string): SummaryProof {
+  return proveFields(state, uuid, SUMMARY_FIELDS)
+}
+
+export function verifySummary(
+  stateRoot: Uint8Array,
+  uuid: string,
+  proof: SummaryProof,
+): Verified<ElectionSummary | undefined> {
+  return verifyFields(stateRoot, uuid, proof, SUMMARY_FIELDS)
+}
+
+function proveFields(state: State, uuid: string, fields: readonly OutlineField[]): SummaryProof {
+  const absence = proveNoElection(state, uuid)
+  if (absence !== undefined) return { absence }
+  return present({ outline: proveOutline(state, uuid, fields) })
+}
+
+function verifyFields<F extends OutlineField>(
+  stateRoot: Uint8Array,
+  uuid: string,
+  { outline, absence }: SummaryProof,
+  fields: readonly (F | 'uuid')[],
+): Verified<Outline<F | 'uuid'> | undefined> {
+  if (outline === undefined) return absent(stateRoot, uuid, absence)
+  const verified = verifyOutline(stateRoot, outline, fields)
+  if (!verified.ok) return refuse('bad-proof', `outline: ${verified.error.detail}`)
+  const { uuid: found } = verified.value as Outline<'uuid'>
+  return found === uuid ? verified : refuse('bad-proof', `the outline is of election ${found}`)
+}
+
+// ---- a ballot and a credential --------------------------------------------------------------------------------------
+
+const BALLOT_FIELDS = [
+  'uuid',
+  'phase',
+  'roll',
+  'electionHash',
+  'ballotsRoot',
+  'ballots',
+  'idsRoot',
+  'countingRoot',
+] as const
+type BallotField = (typeof BALLOT_FIELDS)[number]
+
+export interface BallotQuestion {
+  readonly uuid: string
+  readonly ballotId?: Uint8Array
+  readonly credential?: Uint8Array
+}
+
+/** For the ballot and the credential in the question: the proof of its place, or of its absence. */
+export interface BallotProof extends SummaryProof {
+  readonly onBoard?: BoardProof
+  readonly notOnBoard?: AbsenceProof
+  readonly counting?: CountingProof
+  readonly notOnRoll?: NotOnRollProof
+}
+
+/** The proved standing of a ballot and a credential in an existing election. */
+export interface BallotStanding {
+  readonly election: Outline<BallotField>
+  /** Undefined if the board is proved not to have the ballot, or if the question named no ballot. */
+  readonly onBoard?: BoardProof
+  /** Undefined if the roll is proved not to have the credential, or if the question named no credential. */
+  readonly counting?: CountingProof
+}
+
+export function proveBallot(state: State, { uuid, ballotId, credential }: BallotQuestion): BallotProof {
+  const election = proveFields(state, uuid, BALLOT_FIELDS)
+  if (election.outline === undefined) return election
+  const counting = credential && proveCounting(state, uuid, credential)
+  return present({
+    ...election,
+    onBoard: ballotId && proveOnBoard(state, uuid, ballotId),
+    notOnBoard: ballotId && proveNotOnBoard(state, uuid, ballotId),
+    counting,
+    notOnRoll: counting ? undefined : credential && proveNotOnRoll(state, uuid, credential),
+  })
+}
+
+export function verifyBallot(
+  stateRoot: Uint8Array,
+  { uuid, ballotId, credential }: BallotQuestion,
+  proof: BallotProof,
+): Verified<BallotStanding | undefined> {
+  const election = verifyFields(stateRoot, uuid, proof, BALLOT_FIELDS)
+  if (!election.ok || election.value === undefined) return election as Verified<undefined>
+  const { value } = election
+  const onBoard =
+    ballotId === undefined
+      ? ok(undefined)
+      : presence('a ballot', proof.onBoard, proof.notOnBoard, {
+          isThere: (place) =>
+            equalBytes(place.ballotId, ballotId)
+              ? verifyOnBoard(value, place)
+              : refuse('bad-proof', 'the answer is about another ballot'),
+          isAbsent: (path) => verifyNotOnBoard(value, ballotId, path),
+        })
+  if (!onBoard.ok) return refuse('bad-proof', `board: ${onBoard.error.detail}`)
+  const counting =
+    credential === undefined
+      ? ok(undefined)
+      : presence('a credential', proof.counting, proof.notOnRoll, {
+          isThere: (place) =>
+            equalBytes(place.entry.credential, credential)
+              ? verifyCounting(value, place)
+              : refuse('bad-proof', 'the answer is about another credential'),
+          isAbsent: (neighbours) => verifyNotOnRoll(value, credential, neighbours),
+        })
+  if (!counting.ok) return refuse('bad-proof', `roll: ${counting.error.detail}`)
+  return ok(present({ election: value, onBoard: onBoard.value, counting: counting.value }))
+}
+
+function presence<P, A>(
+  what: string,
+  place: P | undefined,
+  absence: A | undefined,
+  verify: { readonly isThere: (place: P) => Verified; readonly isAbsent: (absence: A) => Verified },
+): Verified<P | undefined> {
+  if (place === undefined && absence === undefined)
+    return refuse('bad-proof', `neither ${what} nor a proof that it is not there`)
+  const verified = place === undefined ? verify.isAbsent(absence!) : verify.isThere(place)
+  return verified.ok ? ok(place) : verified
+}
+
+// ---- a board that grew ----------------------------------------------------------------------------------------------
+
+const BOARD_FIELDS: readonly ('uuid' | keyof BoardSize)[] = ['uuid', 'ballotsRoot', 'ballots']
+
+/** The present size of a board, and the proof whether it begins with an earlier board. `growth` is missing if the board is not longer than the earlier one. */
+export interface BoardGrowthProof extends SummaryProof {
+  readonly growth?: GrowthProof
+}
+
+export function proveBoardGrowth(state: State, uuid: string, ballots: number): BoardGrowthProof {
+  return present({ ...proveFields(state, uuid, BOARD_FIELDS), growth: proveExtends(state, uuid, ballots) })
+}
+
+export interface BoardGrowth {
+  readonly board: BoardSize
+  readonly doesExtend: boolean
+}
+
+/** Verifies how a board relates to an earlier one. The state must not be older than the earlier board. */
+export function verifyBoardGrowth(
+  stateRoot: Uint8Array,
+  uuid: string,
+  earlier: BoardSize,
+  { growth, ...proof }: BoardGrowthProof,
+): Verified<BoardGrowth | undefined> {
+  const board = verifyFields(stateRoot, uuid, proof, BOARD_FIELDS)
+  if (!board.ok || board.value === undefined) return board as Verified<undefined>
+  const doesExtend = verifyExtends(earlier, board.value, growth)
+  return doesExtend.ok ? ok({ board: board.value, doesExtend: doesExtend.value }) : doesExtend
+}

@@ -1,0 +1,51 @@
+/**
+ * Proofs that a board extends an earlier one (T25). The later board begins with the ballots of the earlier one in the same order, so no
+ * ballot was removed or changed.
+ *
+ * The proof follows Certificate Transparency (RFC 9162, section 2.1.4). It is simpler here, because the tree has a fixed depth. The branch
+ * of the first new ballot has on its left exactly the subtrees that both boards share. So this branch leads to the later root. With zeros
+ * for the new ballot and for all siblings on the right, it leads to the earlier root.
+ */
+import { zeroHash } from '@chainsafe/persistent-merkle-tree'
+import { equalBytes, ok, refuse } from '../../base/index.ts'
+import { BOARD_DEPTH, MAX_BALLOTS } from '../limits.ts'
+import { listBranch, valueAt } from '../state/list-tree.ts'
+import { findElection, type State } from '../state/state.ts'
+import type { ElectionRecord } from '../types.ts'
+import { isInList, lengthChunk, rootOfBranch, type Verified, ZERO_ROOT } from './merkle.ts'
+
+export type BoardSize = Pick<ElectionRecord, 'ballotsRoot' | 'ballots'>
+
+/** The first ballot after the end of the earlier board, with its branch to the later root. */
+export interface GrowthProof {
+  readonly ballotId: Uint8Array
+  readonly branch: readonly Uint8Array[]
+}
+
+/** Proves whether the board extends its state at `ballots` ballots; undefined if it is not longer, because that needs no proof. */
+export function proveExtends(state: State, uuid: string, ballots: number): GrowthProof | undefined {
+  const board = findElection(state, uuid)?.ballots
+  if (board === undefined || !Number.isSafeInteger(ballots) || ballots < 0 || ballots >= board.length)
+    return undefined
+  return { ballotId: valueAt(board, ballots), branch: listBranch(board, ballots) }
+}
+
+/** Whether the later board begins with the whole earlier one. Both must come from verified records, but the proof may be hostile. */
+export function verifyExtends(
+  earlier: BoardSize,
+  later: BoardSize,
+  proof: GrowthProof | undefined,
+): Verified<boolean> {
+  const { ballots } = earlier
+  if (!Number.isSafeInteger(ballots) || ballots < 0 || ballots > MAX_BALLOTS)
+    return refuse('bad-proof', 'no board has so many ballots')
+  if (later.ballots <= ballots)
+    return ok(later.ballots === ballots && equalBytes(earlier.ballotsRoot, later.ballotsRoot))
+  if (proof === undefined || !isInList(later.ballotsRoot, BOARD_DEPTH, ballots, proof.ballotId, proof.branch))
+    return refuse('bad-proof', 'the record does not commit to what would follow the earlier board')
+  const before = proof.branch.map((sibling, level) => {
+    if (level === BOARD_DEPTH) return lengthChunk(ballots)
+    return Math.floor(ballots / 2 ** level) % 2 === 1 ? sibling : zeroHash(level)
+  })
+  return ok(equalBytes(rootOfBranch(ZERO_ROOT, ballots, before), earlier.ballotsRoot))
+}

@@ -1,0 +1,77 @@
+/**
+ * The list of all elections of a network. The branch of each summary proves its place and the length of the list. So a peer cannot leave
+ * out an election, and clients can read the list in pieces. The empty set of uuids proves that there are none.
+ *
+ * The state does not commit to the set of live elections. So a peer proves each one that it names, but not that it has
+ * named all.
+ */
+import { equalBytes, ok, refuse } from '../../base/index.ts'
+import { ELECTIONS_DEPTH } from '../limits.ts'
+import { RECORD_FIELDS } from '../state/record.ts'
+import type { State } from '../state/state.ts'
+import { elementAt } from '../state/vector.ts'
+import type { ElectionRecord } from '../types.ts'
+import { proveNoElection, verifyNoElections } from './absence.ts'
+import type { SummaryProof } from './answers.ts'
+import { lengthChunk, type Verified } from './merkle.ts'
+import { type ElectionSummary, proveOutline, SUMMARY_FIELDS, verifyOutline } from './outline.ts'
+
+export interface Listed {
+  readonly length: number
+  readonly election?: ElectionSummary
+  /** The key of the election's administrator. */
+  readonly administrator?: Uint8Array
+}
+
+/** Added to a place, it asks only for the live elections from there on. Earlier releases refuse such a place. */
+export const LIVE_FROM: number = 2 ** 32
+
+/** The root of a key is the key itself, so every outline has the administrator among its roots. */
+const ADMINISTRATOR_FIELD = Object.keys(RECORD_FIELDS).indexOf('administrator')
+
+/** The elections that are neither tallied nor abandoned. The cost does not depend on the number of the others. */
+export function liveElections({ inside: { elections, live } }: State): readonly ElectionRecord[] {
+  return live.map((place) => elementAt(elections, place).record)
+}
+
+/** Proves the elections from this place on, or that there are none. Yields nothing for a place after the last one. */
+export function* proveListing(state: State, from: number): Generator<SummaryProof> {
+  const { elections } = state.inside
+  const absence = elections.length === 0 ? proveNoElection(state, '') : undefined
+  if (absence !== undefined) yield { absence }
+  for (const place of placesFrom(state, from)) {
+    const outline = proveOutline(state, elementAt(elections, place).record.draft.uuid, SUMMARY_FIELDS)
+    if (outline !== undefined) yield { outline }
+  }
+}
+
+/** The live elections are followed by the last one of the list, live or not, which marks the end of the answer. */
+function* placesFrom({ inside: { elections, live } }: State, from: number): Generator<number> {
+  const last = elections.length - 1
+  if (from < LIVE_FROM) for (let place = from; place <= last; place++) yield place
+  else yield* [...live.filter((place) => place < last), last].filter((place) => place >= from - LIVE_FROM)
+}
+
+/** Verifies that this state root commits to the election at this place, or to an empty list. */
+export function verifyListed(
+  stateRoot: Uint8Array,
+  place: number,
+  { outline, absence }: SummaryProof,
+): Verified<Listed> {
+  if (outline === undefined) {
+    if (absence === undefined || place !== 0)
+      return refuse('bad-proof', 'neither an election nor a proof that there is none')
+    const verified = verifyNoElections(stateRoot, absence)
+    return verified.ok ? ok({ length: 0 }) : verified
+  }
+  if (outline.index !== place)
+    return refuse('bad-proof', `the election at place ${outline.index} in place of ${place}`)
+  const election = verifyOutline(stateRoot, outline, SUMMARY_FIELDS)
+  if (!election.ok) return election
+  // The branch leads to a certified root, so this sibling is the length of the list.
+  const chunk = outline.branch[ELECTIONS_DEPTH]!
+  const length = new DataView(chunk.buffer, chunk.byteOffset).getUint32(0, true)
+  return equalBytes(lengthChunk(length), chunk) && place < length
+    ? ok({ length, election: election.value, administrator: outline.roots[ADMINISTRATOR_FIELD]! })
+    : refuse('bad-proof', 'the list of elections has no such length')
+}

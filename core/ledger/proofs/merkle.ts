@@ -1,0 +1,75 @@
+/** Merkle branches as SSZ defines them: siblings from the leaf upwards, SHA-256 over each pair (consensus-specs, ssz/merkle-proofs.md). */
+import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
+import { concat, equalBytes, ok, type Refusal, type Result, refuse } from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+
+export type Verified<T = void> = Result<T, Refusal<'bad-proof'>>
+
+export function verdict(isProved: boolean, otherwise: string): Verified {
+  return isProved ? ok(undefined) : refuse('bad-proof', otherwise)
+}
+
+export const ROOT_BYTES = 32
+export const ZERO_ROOT: Uint8Array = new Uint8Array(ROOT_BYTES)
+
+export function hashPair(left: Uint8Array, right: Uint8Array): Uint8Array {
+  return sha256(concat(left, right))
+}
+
+/** The nodes above `nodes`, which are `level` levels above the leaves. A missing last neighbour counts as the root of a tree of zeros. */
+export function parents(nodes: Uint8Array, level: number): Uint8Array {
+  const count = nodes.length / ROOT_BYTES
+  const pairs = count % 2 === 0 ? nodes : concat(nodes, zeroHash(level))
+  const above = new Uint8Array(pairs.length / 2)
+  hashInto(pairs, above)
+  return above
+}
+
+/** The chunk that SSZ mixes into the root of a list: its length as 32 little-endian bytes. */
+export function lengthChunk(length: number): Uint8Array {
+  const chunk = new Uint8Array(ROOT_BYTES)
+  new DataView(chunk.buffer).setBigUint64(0, BigInt(length), true)
+  return chunk
+}
+
+/** The root above a leaf, computed with its siblings, the lowest one first. Bit k of `index` is set if the node at level k is a right child. */
+export function rootOfBranch(leaf: Uint8Array, index: number, branch: readonly Uint8Array[]): Uint8Array {
+  let node = leaf
+  let place = index
+  for (const sibling of branch) {
+    node = place % 2 === 1 ? hashPair(sibling, node) : hashPair(node, sibling)
+    place = Math.floor(place / 2)
+  }
+  return node
+}
+
+/** Whether `leaf` is element `index` of an SSZ list of up to 2^depth elements with that root. Accepts any values, including hostile ones. */
+export function isInList(
+  root: Uint8Array,
+  depth: number,
+  index: number,
+  leaf: Uint8Array,
+  branch: readonly Uint8Array[],
+): boolean {
+  const isPlace = Number.isSafeInteger(index) && index >= 0 && index < 2 ** depth
+  return isPlace && leaf.length === ROOT_BYTES && isUnder(root, depth + 1, index, leaf, branch)
+}
+
+/** Whether a branch of `depth` siblings leads from the node at a valid index to this root. Accepts any node and branch. */
+export function isUnder(
+  root: Uint8Array,
+  depth: number,
+  index: number,
+  node: Uint8Array,
+  branch: readonly Uint8Array[],
+): boolean {
+  return isBranch(branch, depth) && equalBytes(rootOfBranch(node, index, branch), root)
+}
+
+export function isBranch(branch: readonly Uint8Array[], length: number): boolean {
+  return branch.length === length && branch.every((sibling) => sibling.length === ROOT_BYTES)
+}
+
+export function isZero(value: Uint8Array): boolean {
+  return equalBytes(value, ZERO_ROOT)
+}

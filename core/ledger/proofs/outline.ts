@@ -1,0 +1,180 @@
+/**
+ * Proofs of selected fields of an election's record and its draft. They stay small even if the other fields (drafts, tallies, decryptions)
+ * are large. The roots of all fields make the record's root, and one branch leads from there to the state root. The proof also contains the
+ * values of the selected fields. Verifiers accept hostile values and return only what is proved.
+ */
+import { hashInto } from '@chainsafe/persistent-merkle-tree'
+import { assert, equalBytes, ok, refuse, remembered } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
+import { DRAFT_FIELDS, fieldCount, RECORD_FIELDS } from '../state/record.ts'
+import { findElection, isRecordIn, RECORD_BRANCH_LENGTH, recordBranch, type State } from '../state/state.ts'
+import type { ElectionDraft, ElectionRecord } from '../types.ts'
+import { isBranch, isZero, ROOT_BYTES, type Verified } from './merkle.ts'
+
+/** Every field that an outline can prove: those of the record and those of its draft. All their names differ. */
+export type OutlineValues = ElectionRecord & ElectionDraft
+export type OutlineField = keyof OutlineValues & string
+/** The proved fields. Optional fields that the record lacks are absent here too. */
+export type Outline<F extends OutlineField> = Pick<OutlineValues, F>
+
+/** The fields that a list of elections and the turnout need. */
+export const SUMMARY_FIELDS = [
+  'uuid',
+  'name',
+  'opensAt',
+  'closesAt',
+  'phase',
+  'roll',
+  'board',
+  'ballotsRoot',
+  'ballots',
+  'voted',
+  'votedWeight',
+  'reason',
+  'paper',
+] as const
+export type ElectionSummary = Outline<(typeof SUMMARY_FIELDS)[number]>
+
+export interface OutlineProof {
+  /** `hash_tree_root` of each field of the record, in order. */
+  readonly roots: readonly Uint8Array[]
+  /** `hash_tree_root` of each field of the draft, in order; empty if the outline proves no single field of the draft. */
+  readonly draftRoots: readonly Uint8Array[]
+  /** SSZ of the selected fields: those of the record in its order, then those of the draft. */
+  readonly values: readonly Uint8Array[]
+  readonly index: number
+  readonly branch: readonly Uint8Array[]
+}
+
+type FieldCodecs<T> = ReadonlyMap<keyof T & string, ssz.Codec<unknown>>
+
+function codecsOf<T>(fields: ssz.Fields<T>, maxBytes: number): FieldCodecs<T> {
+  const all = Object.entries(fields) as [keyof T & string, ssz.Schema<unknown>][]
+  return new Map(all.map(([name, field]) => [name, ssz.codecOf(field, maxBytes)]))
+}
+
+const OF_RECORD: FieldCodecs<ElectionRecord> = codecsOf(RECORD_FIELDS, MAX_RECORD_BYTES)
+const OF_DRAFT: FieldCodecs<ElectionDraft> = codecsOf(DRAFT_FIELDS, MAX_DRAFT_BYTES)
+const DRAFT_PLACE: number = [...OF_RECORD.keys()].indexOf('draft')
+assert(
+  new Set([...OF_RECORD.keys(), ...OF_DRAFT.keys()]).size === OF_RECORD.size + OF_DRAFT.size,
+  'no field of a draft has the name of a field of a record',
+)
+
+const rootsOfRecord = rootsBy(OF_RECORD, fieldCount)
+const rootsOfDraft = rootsBy(OF_DRAFT, () => OF_DRAFT.size)
+/** The number of fields in the shortest form of a record. */
+const LEAST_FIELDS = fieldCount({})
+
+export const OUTLINE: ssz.Schema<OutlineProof> = ssz.container({
+  roots: ssz.listOf(ssz.BYTES32, OF_RECORD.size),
+  draftRoots: ssz.listOf(ssz.BYTES32, OF_DRAFT.size),
+  values: ssz.listOf(ssz.bytesUpTo(MAX_RECORD_BYTES), OF_RECORD.size + OF_DRAFT.size),
+  index: ssz.UINT32,
+  branch: ssz.listOf(ssz.BYTES32, RECORD_BRANCH_LENGTH),
+})
+
+export function proveOutline(
+  state: State,
+  uuid: string,
+  fields: readonly OutlineField[],
+): OutlineProof | undefined {
+  const election = findElection(state, uuid)
+  if (election === undefined) return undefined
+  const { index, record } = election
+  const ofDraft = chosen(OF_DRAFT, fields)
+  const roots = rootsOfRecord(record)
+  return {
+    roots,
+    draftRoots: ofDraft.length === 0 ? [] : rootsOfDraft(record.draft),
+    values: [
+      ...chosen(OF_RECORD, fields, roots.length).map((name) => OF_RECORD.get(name)!.encode(record[name])),
+      ...ofDraft.map((name) => OF_DRAFT.get(name)!.encode(record.draft[name])),
+    ],
+    index,
+    branch: recordBranch(state, index),
+  }
+}
+
+/** Verifies that this state root commits to exactly these fields of an election. Select `uuid` to learn which election it is. */
+export function verifyOutline<F extends OutlineField>(
+  stateRoot: Uint8Array,
+  proof: OutlineProof,
+  fields: readonly F[],
+): Verified<Outline<F>> {
+  const { roots, draftRoots, values } = proof
+  const ofRecord = chosen(OF_RECORD, fields, roots.length)
+  const ofDraft = chosen(OF_DRAFT, fields)
+  if (
+    !isRecord(roots) ||
+    !isBranch(draftRoots, ofDraft.length === 0 ? 0 : OF_DRAFT.size) ||
+    values.length !== ofRecord.length + ofDraft.length
+  )
+    return refuse('bad-proof', 'the outline has not the fields that were asked for')
+  if (ofDraft.length > 0 && !equalBytes(rootOfFields(draftRoots), roots[DRAFT_PLACE]!))
+    return refuse('bad-proof', "the draft's fields do not make the draft")
+  if (!isRecordIn(stateRoot, rootOfFields(roots), proof))
+    return refuse('bad-proof', 'the state root does not commit to this outline')
+  const record = decoded(OF_RECORD, ofRecord, roots, values.slice(0, ofRecord.length))
+  if (!record.ok) return record
+  const draft = decoded(OF_DRAFT, ofDraft, draftRoots, values.slice(ofRecord.length))
+  return draft.ok ? ok({ ...record.value, ...draft.value } as Outline<F>) : draft
+}
+
+/** Whether these can be the roots of a record's fields. The last fields may be absent. A last root of zeros would mean the same, so it is refused. */
+function isRecord(roots: readonly Uint8Array[]): boolean {
+  const { length } = roots
+  const isFull = length >= LEAST_FIELDS && length <= OF_RECORD.size && isBranch(roots, length)
+  return isFull && (length === LEAST_FIELDS || !isZero(roots[length - 1]!))
+}
+
+function chosen<T>(
+  codecs: FieldCodecs<T>,
+  fields: readonly string[],
+  length = codecs.size,
+): readonly (keyof T & string)[] {
+  return [...codecs.keys()].slice(0, length).filter((name) => fields.includes(name))
+}
+
+function decoded<T>(
+  codecs: FieldCodecs<T>,
+  names: readonly (keyof T & string)[],
+  roots: readonly Uint8Array[],
+  values: readonly Uint8Array[],
+): Verified<Record<string, unknown>> {
+  const found: Record<string, unknown> = {}
+  const places = [...codecs.keys()]
+  for (const [i, name] of names.entries()) {
+    const codec = codecs.get(name)!
+    const read = codec.decode(values[i]!)
+    if (!read.ok) return refuse('bad-proof', `the field ${name} is malformed: ${read.error.detail}`)
+    if (!equalBytes(codec.root(read.value), roots[places.indexOf(name)]!))
+      return refuse('bad-proof', `the outline does not commit to this ${name}`)
+    if (read.value !== undefined) found[name] = read.value
+  }
+  return ok(found)
+}
+
+/** Returns `hash_tree_root` of each field, in order. A record may lack the last ones. */
+function rootsBy<T extends object>(
+  codecs: FieldCodecs<T>,
+  countOf: (value: T) => number,
+): (value: T) => readonly Uint8Array[] {
+  return remembered((value) =>
+    [...codecs].slice(0, countOf(value)).map(([name, codec]) => codec.root(value[name])),
+  )
+}
+
+export function rootOfFields(roots: readonly Uint8Array[]): Uint8Array {
+  let width = 2
+  while (width < roots.length) width *= 2
+  let nodes = new Uint8Array(width * ROOT_BYTES)
+  for (const [i, root] of roots.entries()) nodes.set(root, i * ROOT_BYTES)
+  while (nodes.length > ROOT_BYTES) {
+    const parents = new Uint8Array(nodes.length / 2)
+    hashInto(nodes, parents)
+    nodes = parents
+  }
+  return nodes
+}

@@ -1,0 +1,213 @@
+/** Proofs for a client that trusts only a certified state root (T26). Verifiers accept hostile values. */
+import { equalBytes, ok, refuse } from '../../base/index.ts'
+import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../ceremony/ceremony-ssz.ts'
+import {
+  type Amendment,
+  amendmentsRoot,
+  decodeAmendments,
+  encodeAmendments,
+  validatorsAt,
+} from '../governance/amendments.ts'
+import {
+  type Conviction,
+  convictionsRoot,
+  decodeConvictions,
+  encodeConvictions,
+} from '../governance/evidence-ssz.ts'
+import {
+  decodeGovernance,
+  encodeGovernance,
+  type Governance,
+  governanceRoot,
+} from '../governance/governance-ssz.ts'
+import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
+import { isOnRoll, placeOf, rollBranch, rollEntry } from '../roll/roll.ts'
+import { boardPosition, STRUCK_OFF } from '../state/election-state.ts'
+import { listBranch, valueAt } from '../state/list-tree.ts'
+import { decodeRecord, encodeRecord, recordRoot } from '../state/record.ts'
+import {
+  CONVICTIONS_FIELD,
+  convictionsBranch,
+  findElection,
+  GOVERNANCE_NODE,
+  governanceBranch,
+  isRecordIn,
+  recordBranch,
+  STATE_DEPTH,
+  type State,
+  validatorsRoot,
+} from '../state/state.ts'
+import type {
+  BlockHeader,
+  BoardProof,
+  Ceremony,
+  ConvictionsProof,
+  CountingProof,
+  ElectionRecord,
+  RecordProof,
+} from '../types.ts'
+import { hashPair, isInList, isUnder, isZero, type Verified, verdict } from './merkle.ts'
+
+export function proveRecord(state: State, uuid: string): RecordProof | undefined {
+  const election = findElection(state, uuid)
+  if (election === undefined) return undefined
+  const { index, record } = election
+  return { record: encodeRecord(record), index, branch: recordBranch(state, index) }
+}
+
+export function verifyRecord(stateRoot: Uint8Array, proof: RecordProof): Verified<ElectionRecord> {
+  const record = decodeRecord(proof.record)
+  if (!record.ok) return refuse('bad-proof', `the record is malformed: ${record.error.detail}`)
+  return isRecordIn(stateRoot, recordRoot(record.value), proof)
+    ? record
+    : refuse('bad-proof', 'the state root does not commit to this record')
+}
+
+/** Proves all convictions with their branch to the state root. This also proves that no other validator is convicted. */
+export function proveConvictions(state: State): ConvictionsProof {
+  return { convictions: encodeConvictions(state.inside.convictions), branch: convictionsBranch(state) }
+}
+
+export function verifyConvictions(
+  stateRoot: Uint8Array,
+  { convictions: bytes, branch }: ConvictionsProof,
+): Verified<readonly Conviction[]> {
+  const convictions = decodeConvictions(bytes)
+  if (!convictions.ok)
+    return refuse('bad-proof', `the convictions are malformed: ${convictions.error.detail}`)
+  return isUnder(stateRoot, STATE_DEPTH, CONVICTIONS_FIELD, convictionsRoot(convictions.value), branch)
+    ? convictions
+    : refuse('bad-proof', 'the state root does not commit to these convictions')
+}
+
+export interface ValidatorsProof extends ConvictionsProof {
+  readonly keys: readonly Uint8Array[]
+}
+
+export function proveValidators(state: State): ValidatorsProof {
+  return { keys: validatorsAt(state, state.head.height + 1), ...proveConvictions(state) }
+}
+
+export function verifyValidators(
+  { stateRoot, nextValidatorsRoot }: Pick<BlockHeader, 'stateRoot' | 'nextValidatorsRoot'>,
+  { keys, ...proof }: ValidatorsProof,
+): Verified<{ readonly keys: readonly Uint8Array[]; readonly convictions: readonly Conviction[] }> {
+  if (!equalBytes(validatorsRoot(keys), nextValidatorsRoot))
+    return refuse('bad-proof', 'the header names other validators')
+  const convictions = verifyConvictions(stateRoot, proof)
+  return convictions.ok ? ok({ keys, convictions: convictions.value }) : convictions
+}
+
+/** Governance and amendments with their branch to the state root, and the keys of the validators, whose places the approvals name. */
+export interface GovernanceProof {
+  readonly keys: readonly Uint8Array[]
+  /** SSZ, as are the amendments. */
+  readonly governance: Uint8Array
+  readonly amendments: Uint8Array
+  readonly branch: readonly Uint8Array[]
+}
+
+export function proveGovernance(state: State): GovernanceProof {
+  return {
+    keys: validatorsAt(state, state.head.height + 1),
+    governance: encodeGovernance(state.inside.governance),
+    amendments: encodeAmendments(state.inside.amendments),
+    branch: governanceBranch(state),
+  }
+}
+
+export interface ProvedGovernance {
+  readonly keys: readonly Uint8Array[]
+  readonly governance: Governance
+  readonly amendments: readonly Amendment[]
+}
+
+export function verifyGovernance(
+  { stateRoot, nextValidatorsRoot }: Pick<BlockHeader, 'stateRoot' | 'nextValidatorsRoot'>,
+  { keys, governance: bytes, amendments: amended, branch }: GovernanceProof,
+): Verified<ProvedGovernance> {
+  if (!equalBytes(validatorsRoot(keys), nextValidatorsRoot))
+    return refuse('bad-proof', 'the header names other validators')
+  const governance = decodeGovernance(bytes)
+  if (!governance.ok) return refuse('bad-proof', `governance is malformed: ${governance.error.detail}`)
+  const amendments = decodeAmendments(amended)
+  if (!amendments.ok) return refuse('bad-proof', `amendments are malformed: ${amendments.error.detail}`)
+  const node = hashPair(governanceRoot(governance.value), amendmentsRoot(amendments.value))
+  return isUnder(stateRoot, STATE_DEPTH - 1, GOVERNANCE_NODE, node, branch)
+    ? ok({ keys, governance: governance.value, amendments: amendments.value })
+    : refuse('bad-proof', 'the state root does not commit to this governance')
+}
+
+export function proveCeremony(state: State, uuid: string): Uint8Array | undefined {
+  const election = findElection(state, uuid)
+  return election === undefined ? undefined : encodeCeremony(election.ceremony)
+}
+
+/** Verifies that a verified record commits to the ceremony, and returns it. */
+export function verifyCeremony(record: ElectionRecord, bytes: Uint8Array): Verified<Ceremony> {
+  const ceremony = decodeCeremony(bytes)
+  if (!ceremony.ok) return refuse('bad-proof', `the ceremony is malformed: ${ceremony.error.detail}`)
+  return equalBytes(ceremonyRoot(ceremony.value), record.ceremonyRoot)
+    ? ceremony
+    : refuse('bad-proof', 'the record does not commit to this ceremony')
+}
+
+/** Proves a ballot's position on its board, even if a later ballot replaced it; undefined if the ballot is not there. */
+export function proveOnBoard(state: State, uuid: string, ballotId: Uint8Array): BoardProof | undefined {
+  const election = findElection(state, uuid)
+  const position = election && boardPosition(election, ballotId)
+  if (election === undefined || position === undefined) return undefined
+  return { ballotId, position, branch: listBranch(election.ballots, position) }
+}
+
+/** Verifies that a verified record commits to this ballot on the board. */
+export function verifyOnBoard(
+  record: Pick<ElectionRecord, 'ballotsRoot' | 'ballots'>,
+  proof: BoardProof,
+): Verified {
+  const { ballotId, position, branch } = proof
+  return verdict(
+    position < record.ballots && isInList(record.ballotsRoot, BOARD_DEPTH, position, ballotId, branch),
+    'the record does not commit to this ballot at this position',
+  )
+}
+
+/** Proves which ballot counts for a credential, or that none does; undefined if no accepted roll has the credential. */
+export function proveCounting(state: State, uuid: string, credential: Uint8Array): CountingProof | undefined {
+  const election = findElection(state, uuid)
+  const place = election?.roll === undefined ? undefined : placeOf(election.roll, credential)
+  if (election?.roll === undefined || place === undefined) return undefined
+  return {
+    entry: rollEntry(election.roll, place),
+    place,
+    rollBranch: rollBranch(election.roll, place),
+    ballotId: valueAt(election.counting, place),
+    countingBranch: listBranch(election.counting, place),
+  }
+}
+
+/** Verifies that a verified record commits to this entry of the roll, and to this ballot as the one that counts for it (zeros: none). */
+export function verifyCounting(
+  record: Pick<ElectionRecord, 'roll' | 'countingRoot'>,
+  proof: CountingProof,
+): Verified {
+  const { roll, countingRoot } = record
+  const { entry, place, rollBranch, ballotId, countingBranch } = proof
+  if (roll === undefined || place >= roll.voters)
+    return refuse('bad-proof', 'the record has no such place on its roll')
+  if (!isOnRoll(roll.root, entry, place, rollBranch))
+    return refuse('bad-proof', 'the record does not commit to this entry of the roll')
+  return verdict(
+    isInList(countingRoot, ROLL_DEPTH, place, ballotId, countingBranch),
+    isZero(ballotId) ? 'some ballot may count for this voter' : 'this ballot does not count for this voter',
+  )
+}
+
+/** Reads a verified proof: the ballot that counts, if there is one, and whether the voter is struck off, so that none ever will. */
+export function countingIn({ ballotId }: Pick<CountingProof, 'ballotId'>): {
+  readonly ballotId?: Uint8Array
+  readonly isStruckOff: boolean
+} {
+  if (equalBytes(ballotId, STRUCK_OFF)) return { isStruckOff: true }
+  return { isStruckOff: false, ...(isZero(ballotId) ? {} : { ballotId }) }
+}

@@ -1,0 +1,63 @@
+/**
+ * The versions of the protocol, and all differences between them. A version is in force from a height that the validators decide
+ * (governance.ts), so every node changes its rules with the same block. Execution asks this module for the rules of its height. No other
+ * module in this folder knows version numbers.
+ *
+ * A release supports the versions from OLDEST_VERSION to NEWEST_VERSION. To add a version, add its rules to `VERSIONS`, with a field of
+ * {@link VersionRules} for each difference. From version 2 on, all headers have the same fields and end with the version (block.ts), so
+ * that software can read the number of a version that it does not support.
+ */
+import { assert } from '../base/index.ts'
+import type { TransactionKind } from './transactions/transaction.ts'
+
+/** The oldest version that this release supports. A network begins with it unless its genesis file names another one. */
+export const OLDEST_VERSION = 1
+export const NEWEST_VERSION = 4
+
+export interface VersionRules {
+  /** Whether a block may contain transactions of this kind. A version can add kinds and remove them. */
+  readonly takes: (kind: TransactionKind) => boolean
+  /** Whether the steps of a key ceremony have a minimum length (ceremony-time.ts). */
+  readonly hasLeastSteps: boolean
+  /** Whether an election may ask for lists, rankings and grades. */
+  readonly hasAllQuestions: boolean
+  /** Whether the rules against one cheating party apply (safeguards.ts). */
+  readonly hasSafeguards?: boolean
+}
+
+/** The versions that a release supports: the rules of all versions from `oldest` on, in order. */
+export interface Release {
+  readonly oldest: number
+  readonly versions: readonly VersionRules[]
+}
+
+/** Kinds that came with a later version than 1. */
+const LATER_KINDS: Readonly<Partial<Record<TransactionKind, number>>> = {
+  mixingPart: 2,
+  ticketStrike: 3,
+  ticketShuffle: 3,
+  ticketDecryption: 3,
+}
+const takenIn =
+  (version: number): VersionRules['takes'] =>
+  (kind) =>
+    (LATER_KINDS[kind] ?? 1) <= version
+
+const VERSIONS: readonly VersionRules[] = [
+  { takes: takenIn(1), hasLeastSteps: false, hasAllQuestions: false },
+  { takes: takenIn(2), hasLeastSteps: true, hasAllQuestions: true },
+  { takes: takenIn(3), hasLeastSteps: true, hasAllQuestions: true },
+  { takes: takenIn(4), hasLeastSteps: true, hasAllQuestions: true, hasSafeguards: true },
+]
+
+export const RELEASE: Release = { oldest: OLDEST_VERSION, versions: VERSIONS }
+
+assert(VERSIONS.length === NEWEST_VERSION - OLDEST_VERSION + 1, 'each version that a release knows has rules')
+
+export function newestOf({ oldest, versions }: Release): number {
+  return oldest + versions.length - 1
+}
+
+export function rulesOf({ oldest, versions }: Release, version: number): VersionRules | undefined {
+  return versions[version - oldest]
+}

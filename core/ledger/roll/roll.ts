@@ -1,0 +1,237 @@
+/**
+ * The accepted roll. It keeps the chunks as they were published, with flat entries in the order of Belenios' list (`compareCredentials`).
+ * So a place on the roll is a line of that list. The roll never changes, so all versions of the state share it.
+ *
+ * The Merkle tree is stored only above groups of entries, which takes 45 bytes a voter in total. A branch hashes one group again.
+ *
+ * The root is the SSZ root of List[RollEntry{credential: Bytes32, weight: uint64}, 2^20].
+ */
+import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
+import { assert, concat } from '../../base/index.ts'
+import {
+  type AnyBallot,
+  compareCredentials,
+  isEncoded,
+  publicCredentialsJson,
+  type RollEntry,
+} from '../../election/index.ts'
+import { CHUNK_DEPTH, CHUNK_ENTRIES, MAX_VOTERS, ROLL_DEPTH } from '../limits.ts'
+import { hashPair, isInList, lengthChunk, parents, ROOT_BYTES } from '../proofs/merkle.ts'
+
+/** Size of a flat entry: the credential, then the weight, little-endian. */
+export const ENTRY_BYTES = 40
+const CREDENTIAL_BYTES = 32
+/** Levels inside a group, which are not stored: 2^4 entries, hashed in about 10 microseconds. */
+const GROUP_DEPTH = 4
+const GROUP_ENTRIES: number = 2 ** GROUP_DEPTH
+const GROUPS: number = CHUNK_ENTRIES / GROUP_ENTRIES
+/** Average number of entries among which a search begins. Each step of a search through the whole roll would wait for the memory. */
+const SECTION_ENTRIES = 4
+
+/** A chunk of a roll with its part of the Merkle tree; immutable. */
+export interface HashedChunk {
+  /** Flat entries. */
+  readonly bytes: Uint8Array
+  /** The tree above the chunk's groups: node 1 is the root, and node n has the children 2n and 2n + 1. */
+  readonly nodes: Uint8Array
+}
+
+export interface Roll {
+  readonly voters: number
+  readonly totalWeight: bigint
+  /** In order; all but the last one are full. */
+  readonly chunks: readonly HashedChunk[]
+  /** The tree above the chunks. tops[0] has their roots, and each further element has the parents of the one before. The last element has one node. */
+  readonly tops: readonly Uint8Array[]
+  readonly root: Uint8Array
+  /** By {@link sectionOf}: the first place in this or a later section. The last element is the number of voters. */
+  readonly sections: Uint32Array
+}
+
+export function flatEntries(entries: readonly RollEntry[]): Uint8Array {
+  const bytes = new Uint8Array(entries.length * ENTRY_BYTES)
+  const view = new DataView(bytes.buffer)
+  for (const [i, { credential, weight }] of entries.entries()) {
+    bytes.set(credential, i * ENTRY_BYTES)
+    view.setBigUint64(i * ENTRY_BYTES + CREDENTIAL_BYTES, weight, true)
+  }
+  return bytes
+}
+
+export function entryAt(bytes: Uint8Array, place: number): RollEntry {
+  const at = place * ENTRY_BYTES
+  return { credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight: weightIn(bytes, place) }
+}
+
+export function weightIn(bytes: Uint8Array, place: number): bigint {
+  const view = new DataView(bytes.buffer, bytes.byteOffset + place * ENTRY_BYTES + CREDENTIAL_BYTES, 8)
+  return view.getBigUint64(0, true)
+}
+
+/** Belenios' list of flat entries, without its brackets. */
+export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
+  const entries = Array.from({ length: bytes.length / ENTRY_BYTES }, (_, place) => entryAt(bytes, place))
+  return publicCredentialsJson(entries, isWeighted).slice(1, -1)
+}
+
+/** Number of entries in a piece of text. A piece takes about a millisecond, so that other work can run in between. */
+const TEXT_ENTRIES = 1024
+
+/** Belenios' list of a whole roll in pieces, so that the whole text need not be in memory. */
+export function* rollTexts({ chunks }: Roll, isWeighted: boolean): Iterable<string> {
+  let before = '['
+  for (const { bytes } of chunks)
+    for (let at = 0; at < bytes.length; at += TEXT_ENTRIES * ENTRY_BYTES) {
+      yield before + linesOf(bytes.subarray(at, at + TEXT_ENTRIES * ENTRY_BYTES), isWeighted)
+      before = ','
+    }
+  yield ']'
+}
+
+/** Length of that text in characters, which are all ASCII. */
+export function rollTextLength({ voters, chunks }: Roll, isWeighted: boolean): number {
+  const digits = 2 * CREDENTIAL_BYTES
+  const separators = voters + 1
+  let length = voters * (digits + 2) + separators
+  if (!isWeighted) return length
+  for (const { bytes } of chunks)
+    for (let place = 0; place * ENTRY_BYTES < bytes.length; place++)
+      length += 1 + String(weightIn(bytes, place)).length
+  return length
+}
+
+export function rollEntry(roll: Roll, place: number): RollEntry {
+  return entryAt(chunkOf(roll, place).bytes, place % CHUNK_ENTRIES)
+}
+
+export function weightAt(roll: Roll, place: number): bigint {
+  return weightIn(chunkOf(roll, place).bytes, place % CHUNK_ENTRIES)
+}
+
+function chunkOf(roll: Roll, place: number): HashedChunk {
+  assert(place >= 0 && place < roll.voters, 'a place lies on its roll')
+  return roll.chunks[Math.floor(place / CHUNK_ENTRIES)]!
+}
+
+export function placeOf(roll: Roll, credential: Uint8Array): number | undefined {
+  if (credential.length !== CREDENTIAL_BYTES) return undefined
+  const place = placeFor(roll, credential)
+  return place < roll.voters && compareAt(roll, place, credential) === 0 ? place : undefined
+}
+
+/** The place of a ballot's voter; undefined if the credential is not on the roll. */
+export function voterOf(roll: Roll, ballot: AnyBallot): number | undefined {
+  return isEncoded(ballot) ? ballot.placeOn(roll, placeOf) : placeOf(roll, ballot.credential)
+}
+
+/** Compares the credential at a place with another one. Makes no view of the bytes, because searches call it very often. */
+function compareAt(roll: Roll, place: number, credential: Uint8Array): number {
+  return compareCredentials(chunkOf(roll, place).bytes, credential, (place % CHUNK_ENTRIES) * ENTRY_BYTES)
+}
+
+/** The first place whose credential does not sort before this one (32 bytes). If there is none, the number of voters. */
+export function placeFor(roll: Roll, credential: Uint8Array): number {
+  const section = sectionOf(credential, 0, roll.sections.length - 1)
+  let low = roll.sections[section]!
+  let high = roll.sections[section + 1]!
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (compareAt(roll, middle, credential) < 0) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+/** Divides all possible credentials into `count` sections of equal width, by the three bytes that sort first. */
+function sectionOf(bytes: Uint8Array, at: number, count: number): number {
+  const last = at + CREDENTIAL_BYTES - 1
+  return Math.floor((((bytes[last]! << 16) | (bytes[last - 1]! << 8) | bytes[last - 2]!) * count) / 0x1000000)
+}
+
+function sectionsOf(chunks: readonly HashedChunk[], voters: number): Uint32Array {
+  const count = Math.ceil(voters / SECTION_ENTRIES)
+  const sections = new Uint32Array(count + 1)
+  for (const { bytes } of chunks)
+    for (let at = 0; at < bytes.length; at += ENTRY_BYTES) sections[sectionOf(bytes, at, count) + 1]! += 1
+  for (let section = 1; section <= count; section++) sections[section]! += sections[section - 1]!
+  return sections
+}
+
+export function hashedChunk(bytes: Uint8Array): HashedChunk {
+  let level = entryRoots(bytes, CHUNK_ENTRIES)
+  for (let depth = 0; depth < GROUP_DEPTH; depth++) level = parents(level, depth)
+  const nodes = new Uint8Array(2 * GROUPS * ROOT_BYTES)
+  for (let count = GROUPS; ; count /= 2) {
+    nodes.set(level, count * ROOT_BYTES)
+    if (count === 1) return { bytes, nodes }
+    level = parents(level, CHUNK_DEPTH)
+  }
+}
+
+/** Builds a roll from its chunks in order. All but the last one must be full, and the entries must ascend across all chunks. The roll shares their bytes. */
+export function buildRoll(chunks: readonly HashedChunk[]): Roll {
+  assert(
+    chunks.every(({ bytes }, i) => i === chunks.length - 1 || bytes.length === CHUNK_ENTRIES * ENTRY_BYTES),
+    'all chunks but the last are full',
+  )
+  const voters = chunks.reduce((sum, { bytes }) => sum + bytes.length, 0) / ENTRY_BYTES
+  assert(voters >= 1 && voters <= MAX_VOTERS, 'a roll has its limits')
+  const tops = [concat(...chunks.map(({ nodes }) => nodes.subarray(ROOT_BYTES, 2 * ROOT_BYTES)))]
+  for (let depth = CHUNK_DEPTH; depth < ROLL_DEPTH; depth++) tops.push(parents(tops.at(-1)!, depth))
+  const root = hashPair(tops.at(-1)!, lengthChunk(voters))
+  const totalWeight = chunks.reduce((sum, { bytes }) => sum + sumOfWeights(bytes), 0n)
+  return { voters, totalWeight, chunks, tops, root, sections: sectionsOf(chunks, voters) }
+}
+
+function sumOfWeights(bytes: Uint8Array): bigint {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+  let sum = 0n
+  for (let at = CREDENTIAL_BYTES; at < bytes.length; at += ENTRY_BYTES) sum += view.getBigUint64(at, true)
+  return sum
+}
+
+/** `hash_tree_root` of each entry, which is the hash of the credential and of the weight's chunk. Zeros fill the rest, up to `length` roots. */
+function entryRoots(bytes: Uint8Array, length: number): Uint8Array {
+  const voters = bytes.length / ENTRY_BYTES
+  const chunks = new Uint8Array(voters * 2 * ROOT_BYTES)
+  for (let place = 0; place < voters; place++)
+    chunks.set(bytes.subarray(place * ENTRY_BYTES, (place + 1) * ENTRY_BYTES), place * 2 * ROOT_BYTES)
+  const roots = new Uint8Array(length * ROOT_BYTES)
+  hashInto(chunks, roots.subarray(0, voters * ROOT_BYTES))
+  return roots
+}
+
+export function rollBranch(roll: Roll, place: number): readonly Uint8Array[] {
+  const { bytes, nodes } = chunkOf(roll, place)
+  const branch: Uint8Array[] = []
+  const take = (level: Uint8Array, index: number): void => {
+    const at = (index ^ 1) * ROOT_BYTES
+    branch.push(at < level.length ? level.slice(at, at + ROOT_BYTES) : zeroHash(branch.length).slice())
+  }
+  const inChunk = place % CHUNK_ENTRIES
+  const group = Math.floor(inChunk / GROUP_ENTRIES)
+  let level = entryRoots(
+    bytes.subarray(group * GROUP_ENTRIES * ENTRY_BYTES, (group + 1) * GROUP_ENTRIES * ENTRY_BYTES),
+    GROUP_ENTRIES,
+  )
+  for (let index = inChunk % GROUP_ENTRIES; branch.length < GROUP_DEPTH; index >>= 1) {
+    take(level, index)
+    level = parents(level, branch.length)
+  }
+  for (let node = GROUPS + group; node > 1; node >>= 1) take(nodes, node)
+  for (const [depth, top] of roll.tops.entries())
+    if (depth < roll.tops.length - 1) take(top, Math.floor(place / CHUNK_ENTRIES) >> depth)
+  return [...branch, lengthChunk(roll.voters)]
+}
+
+/** Whether the roll with this root has the entry at that place. Accepts any values. */
+export function isOnRoll(
+  root: Uint8Array,
+  entry: RollEntry,
+  place: number,
+  branch: readonly Uint8Array[],
+): boolean {
+  if (entry.credential.length !== CREDENTIAL_BYTES || entry.weight < 0n || entry.weight >= 2n ** 64n)
+    return false
+  return isInList(root, ROLL_DEPTH, place, entryRoots(flatEntries([entry]), 1), branch)
+}

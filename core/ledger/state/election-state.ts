@@ -1,0 +1,247 @@
+/**
+ * One election inside the state: its record, and the data of which the record has only the roots. Immutable; a new version shares
+ * everything that did not change. During a block, the roots, counts and tally of the record are out of date. `sealed` updates them once, at
+ * the end of the block.
+ */
+import { assert, changed, equalBytes, present } from '../../base/index.ts'
+import { decodePoint, type Point } from '../../crypto/index.ts'
+import type { Shuffle } from '../../election/any/index.ts'
+import * as belenios from '../../election/index.ts'
+import { newCeremony } from '../ceremony/ceremony.ts'
+import { ceremonyRoot } from '../ceremony/ceremony-ssz.ts'
+import type { CeremonyMoment } from '../ceremony/ceremony-time.ts'
+import { trusteesOf } from '../elections/trustees.ts'
+import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
+import { ZERO_ROOT } from '../proofs/merkle.ts'
+import { type PendingRoll, progressOf } from '../roll/pending-roll.ts'
+import { hasPlace, NO_PLACES, type PlaceSet, withPlaces } from '../roll/place-set.ts'
+import type { Roll } from '../roll/roll.ts'
+import { NO_VOTERS, withVoters } from '../roll/voter-places.ts'
+import { emptyBook, type TicketBook } from '../tickets/ticket-book.ts'
+import { NO_RECENT_BALLOTS, type RecentBallots } from '../transactions/ballot-rate.ts'
+import type { Ceremony, ElectionDraft, ElectionRecord } from '../types.ts'
+import { EMPTY_TRIE, type IdAt, type IdTrie, positionOf, trieRoot, withIds } from './id-trie.ts'
+import {
+  type ListTree,
+  listRoot,
+  valueAt,
+  viewAt,
+  withValues,
+  withValuesFrom,
+  zeroList,
+} from './list-tree.ts'
+
+/** The value in the list of counting ballots for a voter who is struck off. No ballot has this id. */
+export const STRUCK_OFF: Uint8Array = new Uint8Array(32).fill(255)
+
+/** What a mixnet has published, apart from the hashes in the record. */
+export interface Mixnet {
+  /** The ciphertexts at the closing: a row for each question for numbers. */
+  readonly rows: readonly (readonly belenios.EncodedCiphertext[])[]
+  readonly shuffles: readonly Shuffle[]
+  /** The first parts of a shuffle or decryption, by the trustee's owner number. */
+  readonly parts: ReadonlyMap<number, readonly Uint8Array[]>
+  /** In the order of the record's. */
+  readonly decryptions: readonly belenios.PartialDecryption[]
+}
+
+export interface ElectionState {
+  /** Place in the state's list of elections. */
+  readonly index: number
+  readonly record: ElectionRecord
+  readonly ceremony: Ceremony
+  /** Rolls that registrars are publishing, in order of their first chunk; empty once one is accepted. */
+  readonly rolls: readonly PendingRoll[]
+  readonly roll?: Roll
+  /** The Belenios election; from `frozen` on. */
+  readonly election?: belenios.AnyElection
+  /** Ballot ids in board order. */
+  readonly ballots: ListTree
+  /** Positions on the board by ballot id, for every ballot ever accepted, including replaced ones (T14). */
+  readonly seen: IdTrie
+  /** The id of the ballot that counts, by place on the roll; zeros if none does. */
+  readonly counting: ListTree
+  /** The voter's place on the roll, by position on the board; see voter-places.ts. */
+  readonly voters: ListTree
+  /** The places of all voters with a ballot on the board. Most ballots are a voter's first, and for those this saves the search in `seen` and `counting`. */
+  readonly voted: PlaceSet
+  /** The voters' ballots in the last minute that had any; see ballot-rate.ts. */
+  readonly recent: RecentBallots
+  /** The registrars that have struck off the voter, by place on the roll; see paper.ts. */
+  readonly strikes: ListTree
+  /** Sum of the ballots that count; from `open` on. */
+  readonly tally?: belenios.EncryptedTally
+  /** By the voter's place on the roll: the ciphertexts for rankings and grades of the last ballot. Empty if no question asks for them. */
+  readonly numbers: ReadonlyMap<number, Uint8Array>
+  /** The SHA-256 of each of them, by place. */
+  readonly numbersHashes: ListTree
+  /** From the closing on, if the ballots are mixed. */
+  readonly mixnet?: Mixnet
+  /** The tickets that registrars have struck off; see tickets.ts. */
+  readonly tickets: TicketBook
+}
+
+/** The changes that a block makes to an election's tally, collected because one addition for all of them is cheaper. */
+export interface TallyChanges {
+  add(ballot: belenios.AnyBallot, weight: bigint, accelerator?: Uint8Array): void
+  /** Removes a ballot that an earlier block added. */
+  withdraw(id: Uint8Array, weight: bigint): void
+}
+
+/** Finds an election by uuid, in a state or in a block that is being executed. */
+export type Find = (uuid: string) => ElectionState | undefined
+
+export function newElection(
+  index: number,
+  draft: ElectionDraft,
+  administrator: Uint8Array,
+  at: CeremonyMoment,
+): ElectionState {
+  const ballots = zeroList(BOARD_DEPTH)
+  const counting = zeroList(ROLL_DEPTH)
+  const ceremony = newCeremony(draft, at)
+  const record: ElectionRecord = {
+    draft,
+    administrator,
+    phase: 'draft',
+    ceremonyRoot: ceremonyRoot(ceremony),
+    rolls: [],
+    ballotsRoot: listRoot(ballots),
+    ballots: 0,
+    idsRoot: ZERO_ROOT,
+    countingRoot: listRoot(counting),
+    voted: 0,
+    votedWeight: 0n,
+    decryptions: [],
+  }
+  return {
+    index,
+    record,
+    ceremony,
+    rolls: [],
+    ballots,
+    seen: EMPTY_TRIE,
+    counting,
+    voters: NO_VOTERS,
+    voted: NO_PLACES,
+    recent: NO_RECENT_BALLOTS,
+    strikes: zeroList(ROLL_DEPTH),
+    numbers: new Map(),
+    numbersHashes: zeroList(ROLL_DEPTH),
+    tickets: emptyBook(),
+  }
+}
+
+export function withRecord(election: ElectionState, fields: Partial<ElectionRecord>): ElectionState {
+  return changed(election, { record: changed(election.record, fields) })
+}
+
+export function electionWith(draft: ElectionDraft, publicKey: Point): belenios.AnyElection {
+  return belenios.createAnyElection(
+    present({
+      description: draft.description,
+      name: draft.name,
+      publicKey,
+      questions: draft.questions,
+      uuid: draft.uuid,
+      administrator: draft.administratorName,
+      credentialAuthority: draft.credentialAuthorityName,
+    }),
+  )
+}
+
+/** The head of a frozen election's board after its first event, Setup. */
+export function setupHead({ record, ceremony, election }: ElectionState): belenios.BoardHead {
+  assert(election !== undefined && record.roll !== undefined, 'a frozen election has its key and roll')
+  const trustees = belenios.payloadHash(belenios.trusteesJson(trusteesOf(record.draft, ceremony)))
+  const setup = belenios.setupJson(election.hash, trustees, record.roll.hash)
+  return belenios.nextEvent(undefined, 'Setup', belenios.payloadHash(setup)).head
+}
+
+/** Cache by draft, because all later versions of a record share the draft. */
+const electionsByDraft = new WeakMap<ElectionDraft, belenios.AnyElection>()
+
+/** The Belenios election of a record, from `frozen` on. Also undefined if the record contradicts itself. */
+export function electionOf(record: ElectionRecord): belenios.AnyElection | undefined {
+  const { draft, electionKey, electionHash } = record
+  if (electionHash === undefined || electionKey === undefined) return undefined
+  const known = electionsByDraft.get(draft)
+  if (known !== undefined && equalBytes(known.hash, electionHash)) return known
+  const key = decodePoint(electionKey)
+  if (!key.ok || key.value.is0()) return undefined
+  const election = electionWith(draft, key.value)
+  if (!equalBytes(election.hash, electionHash)) return undefined
+  electionsByDraft.set(draft, election)
+  return election
+}
+
+/** The same, if voters only choose answers: for programs that make such elections themselves. */
+export function choiceElectionOf(record: ElectionRecord): belenios.Election | undefined {
+  const election = electionOf(record)
+  return election !== undefined && belenios.isHomomorphic(election) ? election : undefined
+}
+
+/** Reads ballot ids by position on the board, without copies; see {@link viewAt}. */
+export function idAt(election: ElectionState): IdAt {
+  return (position) => viewAt(election.ballots, position)
+}
+
+export function boardPosition(election: ElectionState, ballotId: Uint8Array): number | undefined {
+  return positionOf(election.seen, ballotId, idAt(election))
+}
+
+export function countingBallot(election: ElectionState, place: number): Uint8Array | undefined {
+  if (!hasPlace(election.voted, place)) return undefined
+  const id = valueAt(election.counting, place)
+  return equalBytes(id, STRUCK_OFF) ? undefined : id
+}
+
+export function isStruckOff({ counting, strikes }: ElectionState, place: number): boolean {
+  // Without any strike, the long list need not be read.
+  return strikes.tree !== undefined && equalBytes(viewAt(counting, place), STRUCK_OFF)
+}
+
+/** Appends ballots to the election's board. For each place on the roll, the last of them counts from now on. */
+export function withBallots(
+  election: ElectionState,
+  ids: readonly Uint8Array[],
+  places: readonly number[],
+): ElectionState {
+  const { ballots, seen, counting, voters, voted } = election
+  // Sorts numbers with the place above the ballot's index, which is much faster than comparing pairs.
+  const sorted = Float64Array.from(places, (place, i) => place * ids.length + i).sort()
+  const last: [number, Uint8Array][] = []
+  for (const number of sorted) {
+    const i = number % ids.length
+    if (last.at(-1)?.[0] === places[i]) last.pop()
+    last.push([places[i]!, ids[i]!])
+  }
+  return {
+    ...election,
+    ballots: withValuesFrom(ballots, ballots.length, ids),
+    seen: withIds(seen, ids, ballots.length, idAt(election)),
+    counting: withValues(counting, last),
+    voters: withVoters(voters, ballots.length, places),
+    voted: withPlaces(voted, places),
+  }
+}
+
+export function sealed(election: ElectionState): ElectionState {
+  const { paper, mixing, tickets, safeguards } = election.record
+  const { minute, from: minuteFrom } = election.recent
+  return withRecord(election, {
+    ceremonyRoot: ceremonyRoot(election.ceremony),
+    rolls: election.rolls.map(progressOf),
+    ballotsRoot: listRoot(election.ballots),
+    ballots: election.ballots.length,
+    idsRoot: trieRoot(election.seen, idAt(election)),
+    countingRoot: listRoot(election.counting),
+    ...(paper === undefined ? {} : { paper: { ...paper, strikesRoot: listRoot(election.strikes) } }),
+    ...(mixing === undefined ? {} : { mixing: { ...mixing, numbersRoot: listRoot(election.numbersHashes) } }),
+    ...(tickets === undefined
+      ? {}
+      : { tickets: { ...tickets, entriesRoot: listRoot(election.tickets.hashes) } }),
+    ...(safeguards === undefined ? {} : { safeguards: { ...safeguards, minute, minuteFrom } }),
+    ...(election.tally === undefined ? {} : { tally: belenios.encodeTally(election.tally) }),
+  })
+}

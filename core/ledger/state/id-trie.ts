@@ -1,0 +1,232 @@
+/**
+ * A persistent map from 32-byte ids to their positions in a list, which also commits to the set of ids. It is a radix trie over the nibbles
+ * of the ids. Its leaves are buckets of up to fifteen positions; the ids themselves are read from the list. The shape depends only on the
+ * set: sixteen or more ids with the same beginning get a branch. Ids are SHA-256 hashes, so the depth stays near log16(n). An attacker who
+ * wants ids that share k leading bits must compute 2^k hashes, and costs us only k/4 levels.
+ *
+ * Each position is stored in one number with a mark, the last 16 bits of its id. Reading an id from a long list takes longer than all other
+ * work here. The marks avoid nearly all reads for ids that are not in the map.
+ *
+ * An empty node has the hash zero (32 bytes). The hash of a bucket is SHA-256 over a tag and its ids, ascending. The hash of a branch is
+ * SHA-256 over another tag and the hashes of its sixteen children. Hashes are computed when a root or a proof needs them. The
+ * path of an absent id, down to the bucket where it would be, proves its absence.
+ */
+import { assert, compareBytes, concat, equalBytes, utf8, writeSha256 } from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import { isBranch as areHashes, ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
+
+const WIDTH = 16
+const ALL_CHILDREN: number = 2 ** WIDTH - 1
+const NIBBLES = 64
+const BUCKET_TAG: Uint8Array = utf8('psephos/id-bucket/1')
+const BRANCH_TAG: Uint8Array = utf8('psephos/id-branch/1')
+/** The hashed bytes of a bucket. All buckets share them, because allocating them takes longer than hashing them. */
+const BUCKET: Uint8Array = concat(BUCKET_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
+
+/** Fewer than sixteen marked positions. Their ids have the same beginning. */
+type Bucket = readonly number[]
+
+/** Sixteen children, by the next nibble. */
+interface Branch {
+  readonly children: readonly (TrieNode | undefined)[]
+  /** Whether a child is a branch. */
+  readonly hasBranches: boolean
+  /** The hashed bytes: the tag and the children's hashes. A set bit in `stale` marks a child whose hash is out of date or missing. */
+  content: Uint8Array | undefined
+  stale: number
+  /** Whether another version may have the same `content`, so that it must be copied before it changes. */
+  isShared: boolean
+}
+
+type TrieNode = Bucket | Branch
+
+/** One version of the map. Immutable, except that hashes are filled in when they are needed. */
+export interface IdTrie {
+  readonly node: TrieNode | undefined
+  root?: Uint8Array
+}
+
+/** Reads the id at a position. Callers must not change the bytes. */
+export type IdAt = (position: number) => Uint8Array
+
+export const EMPTY_TRIE: IdTrie = { node: undefined }
+
+/** Proof that an id is not in a set: the siblings along its path, and the bucket where it would be. */
+export interface AbsenceProof {
+  /** The other fifteen children of each branch, from the root down. */
+  readonly siblings: readonly Uint8Array[]
+  /** The ids of the bucket, in order; empty if there is no bucket. */
+  readonly bucket: readonly Uint8Array[]
+}
+
+/** Largest number of siblings in a proof, for the deepest possible trie. */
+export const MAX_TRIE_SIBLINGS: number = NIBBLES * (WIDTH - 1)
+export const MAX_BUCKET_IDS: number = WIDTH - 1
+
+/** All positions are below this value. With the 16 bits of the mark above them, the numbers stay exact. */
+const MARK_UNIT = 2 ** 32
+
+function markOf(id: Uint8Array): number {
+  return (id[30]! << 8) | id[31]!
+}
+
+function nibble(id: Uint8Array, level: number): number {
+  const byte = id[level >> 1]!
+  return level % 2 === 0 ? byte >> 4 : byte & 15
+}
+
+function isBucket(node: TrieNode): node is Bucket {
+  return Array.isArray(node)
+}
+
+/** The ids of a bucket, ascending. Sorts by insertion, because `sort` takes longer to begin than so few ids take. */
+function idsOf(bucket: Bucket, idAt: IdAt): readonly Uint8Array[] {
+  const ids = bucket.map((marked) => idAt(marked % MARK_UNIT))
+  for (let i = 1; i < ids.length; i++) {
+    const id = ids[i]!
+    let at = i
+    for (; at > 0 && compareBytes(ids[at - 1]!, id) > 0; at--) ids[at] = ids[at - 1]!
+    ids[at] = id
+  }
+  return ids
+}
+
+export function positionOf(trie: IdTrie, id: Uint8Array, idAt: IdAt): number | undefined {
+  if (id.length !== NIBBLES / 2) return undefined
+  let node = trie.node
+  for (let level = 0; node !== undefined && !isBucket(node); level++) node = node.children[nibble(id, level)]
+  if (node === undefined) return undefined
+  const first = markOf(id) * MARK_UNIT
+  for (const marked of node) {
+    const position = marked - first
+    if (position >= 0 && position < MARK_UNIT && equalBytes(idAt(position), id)) return position
+  }
+  return undefined
+}
+
+export function withId(trie: IdTrie, id: Uint8Array, position: number, idAt: IdAt): IdTrie {
+  return withIds(trie, [id], position, idAt)
+}
+
+/** Adds ids at the positions from `first` on. They must be different, and none may be in the map. */
+export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number, idAt: IdAt): IdTrie {
+  if (ids.length === 0) return trie
+  assert(first >= 0 && first + ids.length <= MARK_UNIT, 'a position leaves room for the mark')
+  const marked = ids.map((id, i) => {
+    assert(id.length === NIBBLES / 2, 'an id has 32 bytes')
+    return markOf(id) * MARK_UNIT + first + i
+  })
+  const idOf: IdAt = (position) => (position < first ? idAt(position) : ids[position - first]!)
+  return { node: grown(trie.node, 0, marked, idOf) }
+}
+
+/** Adds marked positions to a node `level` nibbles below the root. Neighbours that belong to the same child are added to it together. */
+function grown(node: TrieNode | undefined, level: number, more: Bucket, idAt: IdAt): TrieNode {
+  let [branch, below] = [node, more]
+  if (branch === undefined || isBucket(branch)) {
+    below = branch === undefined ? more : branch.concat(more)
+    if (below.length < WIDTH) return below
+    branch = {
+      children: new Array(WIDTH).fill(undefined),
+      hasBranches: false,
+      content: undefined,
+      stale: 0,
+      isShared: false,
+    }
+  }
+  assert(level < NIBBLES, 'two ids differ somewhere')
+  const childOf = (place: number): number => nibble(idAt(below[place]! % MARK_UNIT), level)
+  const children = branch.children.slice()
+  let { stale, hasBranches } = branch
+  for (let from = 0, to = 0; from < below.length; from = to) {
+    const at = childOf(from)
+    do to += 1
+    while (to < below.length && childOf(to) === at)
+    children[at] = grown(children[at], level + 1, below.slice(from, to), idAt)
+    hasBranches ||= !isBucket(children[at])
+    stale |= 1 << at
+  }
+  const { content } = branch
+  // A new array for nearly every id would cost more than the hashing. So a branch above buckets hands its content on, and hashes its buckets again if it is
+  // still asked. Higher branches share theirs, because they would have to hash far more.
+  const isShared = branch.isShared || hasBranches
+  if (isShared) branch.isShared = true
+  else {
+    branch.content = undefined
+    branch.stale = ALL_CHILDREN
+  }
+  return { children, hasBranches, content, stale, isShared }
+}
+
+export function trieRoot(trie: IdTrie, idAt: IdAt): Uint8Array {
+  trie.root ??= nodeHash(trie.node, idAt)
+  return trie.root
+}
+
+function nodeHash(node: TrieNode | undefined, idAt: IdAt): Uint8Array {
+  return node === undefined ? ZERO_ROOT : sha256(hashedOf(node, idAt))
+}
+
+/** The bytes whose hash is that of a node. Those of a bucket are valid until the next call. */
+function hashedOf(node: TrieNode, idAt: IdAt): Uint8Array {
+  return isBucket(node) ? bucketBytes(idsOf(node, idAt)) : contentOf(node, idAt)
+}
+
+function bucketBytes(ids: readonly Uint8Array[]): Uint8Array {
+  for (let i = 0; i < ids.length; i++) BUCKET.set(ids[i]!, BUCKET_TAG.length + i * ROOT_BYTES)
+  return BUCKET.subarray(0, BUCKET_TAG.length + ids.length * ROOT_BYTES)
+}
+
+function contentOf(branch: Branch, idAt: IdAt): Uint8Array {
+  if (branch.content !== undefined && branch.stale === 0) return branch.content
+  const kept = branch.isShared ? branch.content?.slice() : branch.content
+  const content = kept ?? concat(BRANCH_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
+  for (let at = 0, stale = branch.stale; stale !== 0; at++, stale >>= 1) {
+    const child = (stale & 1) === 1 ? branch.children[at] : undefined
+    if (child !== undefined) writeSha256(content, hashPlace(at), hashedOf(child, idAt))
+  }
+  branch.content = content
+  branch.stale = 0
+  branch.isShared = false
+  return content
+}
+
+function hashPlace(at: number): number {
+  return BRANCH_TAG.length + at * ROOT_BYTES
+}
+
+/** Proves that an id is not in the set. The id must not be in it. */
+export function proveAbsence(trie: IdTrie, id: Uint8Array, idAt: IdAt): AbsenceProof {
+  assert(id.length === NIBBLES / 2, 'an id has 32 bytes')
+  assert(positionOf(trie, id, idAt) === undefined, 'what is there is not proved to be absent')
+  const siblings: Uint8Array[] = []
+  let node = trie.node
+  for (let level = 0; node !== undefined && !isBucket(node); level++) {
+    const content = contentOf(node, idAt)
+    const own = nibble(id, level)
+    for (let at = 0; at < WIDTH; at++)
+      if (at !== own) siblings.push(content.slice(hashPlace(at), hashPlace(at + 1)))
+    node = node.children[own]
+  }
+  return { siblings, bucket: node === undefined ? [] : idsOf(node, idAt).map((other) => other.slice()) }
+}
+
+/** Verifies that the set with this root does not have the id. Accepts any values. */
+export function isAbsent(root: Uint8Array, id: Uint8Array, proof: AbsenceProof): boolean {
+  const found = rootOfAbsence(proof, id)
+  return found !== undefined && equalBytes(found, root)
+}
+
+/** The root of the set that lacks the id according to this proof; undefined if the proof is invalid for every set. Accepts any values. */
+export function rootOfAbsence({ siblings, bucket }: AbsenceProof, id: Uint8Array): Uint8Array | undefined {
+  const levels = siblings.length / (WIDTH - 1)
+  if (id.length !== NIBBLES / 2 || !Number.isInteger(levels) || levels > NIBBLES) return undefined
+  if (!areHashes(siblings, siblings.length) || !areHashes(bucket, bucket.length)) return undefined
+  if (bucket.length > MAX_BUCKET_IDS || bucket.some((other) => equalBytes(other, id))) return undefined
+  let hash = bucket.length === 0 ? ZERO_ROOT : sha256(bucketBytes(bucket))
+  for (let level = levels - 1; level >= 0; level--) {
+    const others = siblings.slice(level * (WIDTH - 1), (level + 1) * (WIDTH - 1))
+    hash = sha256(concat(BRANCH_TAG, ...others.toSpliced(nibble(id, level), 0, hash)))
+  }
+  return hash
+}

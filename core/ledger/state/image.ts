@@ -1,0 +1,92 @@
+/**
+ * The durable image of a state: a map with small entries, of which each block changes only those that it affects. Storage keeps the last
+ * value of each key, and `load.ts` rebuilds the state from them. Keys by their first byte (numbers are big-endian):
+ *
+ *   a                                  amendments, SSZ; absent until a measure amends the genesis file
+ *   h                                  the head: height, id, time, state root, number of elections
+ *   r <election: 4>                    the election's record, SSZ
+ *   k <election: 4>                    the ceremony that makes the election's key, SSZ
+ *   c <election: 4> <registrar: 32> <chunk: 4>   flat entries of a roll chunk, from its publication on; kept if the roll is accepted
+ *   b <election: 4> <position: 4>      the ballots that one block appended to the board from this position on. Each has its id (32) and its
+ *                                      voter's place on the roll (4). The last ballot of a place counts
+ *   s <election: 4> <place: 4>         the registrars that have struck off the voter at this place on the roll: bit n is registrar n of the
+ *                                      draft (4, little-endian)
+ *   n <election: 4> <place: 4>         the ciphertexts for rankings and grades of the last ballot of the voter at this place on the roll
+ *   p <election: 4> <trustee: 4> <part: 4>   a part of a trustee's shuffle or decryption that is not complete yet
+ *   m <election: 4> <number: 4>        a shuffle, or after the shuffles a decryption, in order from 0; only if ballots are mixed
+ *   t <election: 4> <number: 4>        a ticket that registrars have named, SSZ, in order from 0; see ticket-book.ts
+ *   v <number: 4>                      a conviction, SSZ, in order from 0
+ *   g                                  governance, SSZ; absent until the first motion
+ */
+import { concat, toBigEndian, toHex, utf8 } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import type { Change } from '../types.ts'
+
+export interface Head {
+  height: number
+  id: Uint8Array
+  time: number
+  stateRoot: Uint8Array
+  elections: number
+}
+
+export const headCodec: ssz.Codec<Head> = ssz.codecOf(
+  ssz.container({
+    height: ssz.UINT64,
+    id: ssz.BYTES32,
+    time: ssz.UINT64,
+    stateRoot: ssz.BYTES32,
+    elections: ssz.UINT32,
+  }),
+  84,
+)
+
+/** A key: its kind, then numbers (four bytes, big-endian) and registrars' keys. */
+function keyOf(kind: string, ...parts: readonly (number | Uint8Array)[]): Uint8Array {
+  const bytes = parts.map((part) => (typeof part === 'number' ? toBigEndian(BigInt(part), 4) : part))
+  return concat(utf8(kind), ...bytes)
+}
+
+export const headKey = (): Uint8Array => keyOf('h')
+export const governanceKey = (): Uint8Array => keyOf('g')
+/** Sorts before all other keys, so that a reader can find it without the rest. */
+export const amendmentsKey = (): Uint8Array => keyOf('a')
+export const recordKey = (election: number): Uint8Array => keyOf('r', election)
+export const ceremonyKey = (election: number): Uint8Array => keyOf('k', election)
+export const chunkKey = (election: number, registrar: Uint8Array, chunk: number): Uint8Array =>
+  keyOf('c', election, registrar, chunk)
+export const boardKey = (election: number, position: number): Uint8Array => keyOf('b', election, position)
+export const strikeKey = (election: number, place: number): Uint8Array => keyOf('s', election, place)
+export const numbersKey = (election: number, place: number): Uint8Array => keyOf('n', election, place)
+export const partKey = (election: number, owner: number, part: number): Uint8Array =>
+  keyOf('p', election, owner, part)
+export const mixedKey = (election: number, number: number): Uint8Array => keyOf('m', election, number)
+export const ticketKey = (election: number, number: number): Uint8Array => keyOf('t', election, number)
+export const convictionKey = (place: number): Uint8Array => keyOf('v', place)
+
+export const BOARD_ENTRY_BYTES: number = 32 + 4
+
+export function boardEntries(ids: readonly Uint8Array[], places: readonly number[]): Uint8Array {
+  const bytes = new Uint8Array(ids.length * BOARD_ENTRY_BYTES)
+  const view = new DataView(bytes.buffer)
+  for (const [i, id] of ids.entries()) {
+    bytes.set(id, i * BOARD_ENTRY_BYTES)
+    view.setUint32((i + 1) * BOARD_ENTRY_BYTES - 4, places[i]!)
+  }
+  return bytes
+}
+/** The changes of one block: the last value of each key. Mutable; discarded after the block's execution. */
+export interface ChangeLog {
+  put(key: Uint8Array, value: Uint8Array): void
+  remove(key: Uint8Array): void
+  all(): readonly Change[]
+}
+
+export function changeLog(): ChangeLog {
+  const changes = new Map<string, Change>()
+  return {
+    put: (key, value) => void changes.set(toHex(key), { key, value }),
+    remove: (key) => void changes.set(toHex(key), { key, value: undefined }),
+    all: () => [...changes.values()],
+  }
+}

@@ -1,0 +1,113 @@
+/** The nodes of a persistent list (`list-tree.ts`): pages of values, and the branches above them. */
+import { assert } from '../../base/index.ts'
+import { ROOT_BYTES, ZERO_ROOT } from '../proofs/merkle.ts'
+
+/** Levels of the tree below a page's root. A page has at most 32 places, so that one number has a bit for each. */
+export const PAGE_DEPTH = 5
+/** Nodes that are hashed in one call. Many at once are faster, because the library then uses vector instructions. */
+export const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
+const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
+const ROOT_WORDS: number = ROOT_BYTES / 4
+
+/** A node holds its root as eight numbers. An array would be three more objects, and reading each of them waits for the memory. */
+class Rooted {
+  hasRoot = false
+  #w0 = 0
+  #w1 = 0
+  #w2 = 0
+  #w3 = 0
+  #w4 = 0
+  #w5 = 0
+  #w6 = 0
+  #w7 = 0
+
+  /** Takes the root from this place of `HASHED`, counted in roots. */
+  readRoot(place: number): void {
+    const at = place * ROOT_WORDS
+    this.#w0 = HASHED_WORDS[at]!
+    this.#w1 = HASHED_WORDS[at + 1]!
+    this.#w2 = HASHED_WORDS[at + 2]!
+    this.#w3 = HASHED_WORDS[at + 3]!
+    this.#w4 = HASHED_WORDS[at + 4]!
+    this.#w5 = HASHED_WORDS[at + 5]!
+    this.#w6 = HASHED_WORDS[at + 6]!
+    this.#w7 = HASHED_WORDS[at + 7]!
+    this.hasRoot = true
+  }
+
+  writeRoot(place: number): void {
+    const at = place * ROOT_WORDS
+    HASHED_WORDS[at] = this.#w0
+    HASHED_WORDS[at + 1] = this.#w1
+    HASHED_WORDS[at + 2] = this.#w2
+    HASHED_WORDS[at + 3] = this.#w3
+    HASHED_WORDS[at + 4] = this.#w4
+    HASHED_WORDS[at + 5] = this.#w5
+    HASHED_WORDS[at + 6] = this.#w6
+    HASHED_WORDS[at + 7] = this.#w7
+  }
+}
+
+/**
+ * The values of a page. Versions of a page share their bytes as long as each one only fills places that were empty in the one before. Most changes do that: a list
+ * grows, or a voter casts a first ballot. A filled place never changes, and each version knows which places it has.
+ */
+export class Page extends Rooted {
+  readonly #bytes: Uint8Array
+  /** A bit for each place of this version. The others have zeros, whatever is in the bytes. */
+  #filled: number
+  /** Whether a later version has taken the bytes to fill more places. */
+  #isHandedOn = false
+
+  constructor(bytes: Uint8Array, filled = 0) {
+    super()
+    this.#bytes = bytes
+    this.#filled = filled
+  }
+
+  /** The next version, in which the caller then sets the places whose bits are in `places`. */
+  next(places: number): Page {
+    if (this.#isHandedOn || (this.#filled & places) !== 0)
+      return new Page(this.values().slice(), this.#filled)
+    this.#isHandedOn = true
+    return new Page(this.#bytes, this.#filled)
+  }
+
+  /** Only for a page that was just made. */
+  set(place: number, value: Uint8Array): void {
+    assert(value.length === ROOT_BYTES, 'a value has 32 bytes')
+    this.#bytes.set(value, place * ROOT_BYTES)
+    this.#filled |= 1 << place
+  }
+
+  view(place: number): Uint8Array {
+    return this.#has(place) ? this.#bytes.subarray(place * ROOT_BYTES, (place + 1) * ROOT_BYTES) : ZERO_ROOT
+  }
+
+  /** All values, one after the other. Valid until the next version is made. */
+  values(): Uint8Array {
+    if (!this.#isHandedOn) return this.#bytes
+    const own = this.#bytes.slice()
+    for (let at = 0; at < own.length; at += ROOT_BYTES)
+      if (!this.#has(at / ROOT_BYTES)) own.fill(0, at, at + ROOT_BYTES)
+    return own
+  }
+
+  #has(place: number): boolean {
+    return ((this.#filled >>> place) & 1) === 1
+  }
+}
+
+export class Branch extends Rooted {
+  readonly left: Tree
+  readonly right: Tree
+
+  constructor(left: Tree, right: Tree) {
+    super()
+    this.left = left
+    this.right = right
+  }
+}
+
+/** Undefined stands for zeros only. */
+export type Tree = Page | Branch | undefined

@@ -1,0 +1,271 @@
+/**
+ * The replicated state and its commitment.
+ *
+ * A state is an immutable value. Executing a block makes a new one that shares structure with the old one, so validators can execute
+ * several proposals side by side and discard them.
+ *
+ * `stateRoot` is the SSZ root of
+ *   State { validators, administrators, registrars: List[Bytes32]; elections: List[ElectionRecord root, 2^20];
+ *           convictions: List[Conviction, 256]; uuidsRoot: Bytes32; governance: Governance;
+ *           amendments: List[Amendment, 512] }
+ * The first three lists have the keys of the office holders at the next height. One branch proves a record. `uuidsRoot` commits to the set
+ * of uuids (the SHA-256 of each; see id-trie.ts), so that one path proves that no election has a given uuid. Governance counts as zeros
+ * in version 1 while there are no decisions and no open motions, amendments while there are none.
+ */
+import { assert, changed, equalBytes, remembered } from '../../base/index.ts'
+import { BYTES32, type Codec, codecOf, listOf } from '../../base/ssz/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import type { AnyBallot, AnyElection } from '../../election/index.ts'
+import { type UsedPlaces, withPlacesOf } from '../elections/used-places.ts'
+import { type Amendment, amendmentsRoot, genesisAt } from '../governance/amendments.ts'
+import { type Conviction, convictionsRoot } from '../governance/evidence-ssz.ts'
+import { type Governance, governanceFrom, governanceRoot } from '../governance/governance-ssz.ts'
+import {
+  ELECTIONS_DEPTH,
+  MAX_ELECTIONS,
+  MAX_LIVE_ELECTIONS,
+  MAX_PARTIES,
+  MAX_VALIDATORS,
+  MAX_VOTERS,
+} from '../limits.ts'
+import { hashPair, isUnder } from '../proofs/merkle.ts'
+import { RELEASE, type Release } from '../protocol-version.ts'
+import { voterOf } from '../roll/roll.ts'
+import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
+import { boardPosition, type ElectionState } from './election-state.ts'
+import { EMPTY_TRIE, type IdAt, type IdTrie, positionOf, trieRoot, withId } from './id-trie.ts'
+import { appended, type ListTree, listBranch, listRoot, withValue, zeroList } from './list-tree.ts'
+import { recordRoot } from './record.ts'
+import { elementAt, elementsOf, emptyVector, type Vector, withElement } from './vector.ts'
+
+/** One version of the state. Immutable; versions share their structure, so an execution costs only what it changes. */
+export interface State {
+  readonly networkId: Uint8Array
+  readonly genesis: Genesis
+  readonly release: Release
+  /** The last executed block. At height 0 it is the genesis, whose id is the network id. */
+  readonly head: { readonly height: number; readonly id: Uint8Array; readonly time: number }
+  /** Opaque outside this folder. */
+  readonly inside: Inside
+}
+
+export interface Inside {
+  readonly elections: Vector<ElectionState>
+  /** Place of an election by the SHA-256 of its uuid. */
+  readonly places: IdTrie
+  readonly records: ListTree
+  /** Places of the elections that are neither tallied nor abandoned, ascending. Only these can change with time. */
+  readonly live: readonly number[]
+  /** Follows from the records, so it is neither stored nor part of the root. */
+  readonly usedPlaces: UsedPlaces
+  readonly keyRoots: KeyRoots
+  readonly convictions: readonly Conviction[]
+  readonly governance: Governance
+  readonly amendments: readonly Amendment[]
+}
+
+/** Roots of the three lists of keys for the next block: hash(validators, administrators), and the registrars' root. */
+export interface KeyRoots {
+  readonly left: Uint8Array
+  readonly registrars: Uint8Array
+}
+
+/** Depth of the tree above the state's fields, and the indexes of the fields that proofs need. */
+export const STATE_DEPTH = 3
+const ELECTIONS_FIELD = 3
+export const CONVICTIONS_FIELD = 4
+export const UUIDS_FIELD = 5
+/** Governance and amendments are proved together. This is the index of the node above both, among the four nodes of its level. */
+export const GOVERNANCE_NODE = 3
+/** Number of siblings from a record's root to the state root: in the list, the list's length, above the field. */
+export const RECORD_BRANCH_LENGTH: number = ELECTIONS_DEPTH + 1 + STATE_DEPTH
+
+const keysUpTo = (limit: number): Codec<readonly Uint8Array[]> => codecOf(listOf(BYTES32, limit), 32 * limit)
+const validatorKeys = keysUpTo(MAX_VALIDATORS)
+const partyKeys = keysUpTo(MAX_PARTIES)
+
+export function validatorsRoot(keys: readonly Uint8Array[]): Uint8Array {
+  return validatorKeys.root(keys)
+}
+
+export function genesisState(genesis: Genesis, networkId: Uint8Array, release: Release = RELEASE): State {
+  assert(networkId.length === 32, 'a network id has 32 bytes')
+  return {
+    networkId,
+    genesis,
+    release,
+    head: { height: 0, id: networkId, time: genesis.time },
+    inside: {
+      elections: emptyVector(),
+      places: EMPTY_TRIE,
+      records: zeroList(ELECTIONS_DEPTH),
+      live: [],
+      usedPlaces: new Map(),
+      keyRoots: keyRootsOf(genesis),
+      convictions: [],
+      governance: governanceFrom(genesis.protocolVersion),
+      amendments: [],
+    },
+  }
+}
+
+const keyRootsOf = remembered(({ validators, administrators, registrars }: Genesis): KeyRoots => {
+  const keys = (parties: Genesis['registrars']): Uint8Array[] => parties.map((party) => party.publicKey)
+  return {
+    left: hashPair(validatorsRoot(keys(validators)), partyKeys.root(keys(administrators))),
+    registrars: partyKeys.root(keys(registrars)),
+  }
+})
+
+export function withKeysAt(state: State, height: number): State {
+  const { inside } = state
+  const keyRoots = keyRootsOf(genesisAt(state, height))
+  return keyRoots === inside.keyRoots ? state : { ...state, inside: { ...inside, keyRoots } }
+}
+
+/** The SSZ root of the state: the 32 bytes that a block's header certifies. */
+export function stateRoot(state: State): Uint8Array {
+  return hashPair(firstFields(state), lastFields(state))
+}
+
+/** The branch from a record's root to the state root: siblings in the list, the list's length, the registrars, the other keys, the last four fields. */
+export function recordBranch(state: State, index: number): readonly Uint8Array[] {
+  const { keyRoots, records } = state.inside
+  return [...listBranch(records, index), keyRoots.registrars, keyRoots.left, lastFields(state)]
+}
+
+/** Whether a state root commits to a record with this root. Accepts any place and branch. */
+export function isRecordIn(
+  stateRoot: Uint8Array,
+  root: Uint8Array,
+  { index, branch }: { readonly index: number; readonly branch: readonly Uint8Array[] },
+): boolean {
+  if (!Number.isSafeInteger(index) || index < 0 || index >= MAX_ELECTIONS) return false
+  // Above the list of elections stands its length, so the place of the list's own root is even.
+  return isUnder(stateRoot, RECORD_BRANCH_LENGTH, 2 * ELECTIONS_FIELD * MAX_ELECTIONS + index, root, branch)
+}
+
+export function convictionsBranch(state: State): readonly Uint8Array[] {
+  return [uuidsRoot(state), governanceNode(state), firstFields(state)]
+}
+
+export function uuidsBranch(state: State): readonly Uint8Array[] {
+  return [convictionsRoot(state.inside.convictions), governanceNode(state), firstFields(state)]
+}
+
+export function governanceBranch(state: State): readonly Uint8Array[] {
+  return [hashPair(convictionsRoot(state.inside.convictions), uuidsRoot(state)), firstFields(state)]
+}
+
+function uuidsRoot(state: State): Uint8Array {
+  return trieRoot(state.inside.places, uuidAt(state))
+}
+
+/** The node above the first four of the state's eight fields. */
+function firstFields({ inside: { keyRoots, records } }: State): Uint8Array {
+  return hashPair(keyRoots.left, hashPair(keyRoots.registrars, listRoot(records)))
+}
+
+/** The node above the last four fields. */
+function lastFields(state: State): Uint8Array {
+  return hashPair(
+    hashPair(convictionsRoot(state.inside.convictions), uuidsRoot(state)),
+    governanceNode(state),
+  )
+}
+
+function governanceNode({ inside }: State): Uint8Array {
+  return hashPair(governanceRoot(inside.governance), amendmentsRoot(inside.amendments))
+}
+
+/** Cache of uuid keys, which every ballot needs several times. Emptied when it is full. */
+const uuidKeys = new Map<string, Uint8Array>()
+
+export function uuidKey(uuid: string): Uint8Array {
+  const known = uuidKeys.get(uuid)
+  if (known !== undefined) return known
+  const key = sha256(uuid)
+  if (uuidKeys.size >= MAX_LIVE_ELECTIONS) uuidKeys.clear()
+  uuidKeys.set(uuid, key)
+  return key
+}
+
+export function uuidAt({ inside: { elections } }: State): IdAt {
+  return (place) => uuidKey(elementAt(elections, place).record.draft.uuid)
+}
+
+/** Where the last election was found, in any state. The next search is nearly always for the same one. */
+let lastFound = 0
+
+export function findElection(state: State, uuid: string): ElectionState | undefined {
+  const { elections, places } = state.inside
+  const likely = lastFound < elections.length ? elementAt(elections, lastFound) : undefined
+  if (likely?.record.draft.uuid === uuid) return likely
+  const at = positionOf(places, uuidKey(uuid), uuidAt(state))
+  if (at === undefined) return undefined
+  lastFound = at
+  return elementAt(elections, at)
+}
+
+/** Replaces an election by its sealed new version, or appends a new one. */
+export function withElection(state: State, election: ElectionState): State {
+  const { elections, places, records, live, usedPlaces } = state.inside
+  const { index, record } = election
+  const isNew = index === elections.length
+  const root = recordRoot(record)
+  const isLive = record.phase !== 'tallied' && record.phase !== 'abandoned'
+  const wasLive = live.includes(index)
+  const inside = changed(state.inside, {
+    elections: withElement(elections, index, election),
+    places: isNew ? withId(places, uuidKey(record.draft.uuid), index, uuidAt(state)) : places,
+    records: isNew ? appended(records, root) : withValue(records, index, root),
+    usedPlaces: isNew ? withPlacesOf(usedPlaces, record) : usedPlaces,
+    live:
+      isLive === wasLive
+        ? live
+        : isLive
+          ? [...live, index].sort((a, b) => a - b)
+          : live.filter((other) => other !== index),
+  })
+  return changed(state, { inside })
+}
+
+export function withConvicted(state: State, conviction: Conviction): State {
+  const { inside } = state
+  assert(inside.convictions.length < MAX_VALIDATORS, 'each validator is convicted once')
+  return { ...state, inside: { ...inside, convictions: [...inside.convictions, conviction] } }
+}
+
+export function elections(state: State): readonly ElectionRecord[] {
+  return [...elementsOf(state.inside.elections)].map((election) => election.record)
+}
+
+export function electionRecord(state: State, uuid: string): ElectionRecord | undefined {
+  return findElection(state, uuid)?.record
+}
+
+/** The Belenios election with this uuid, from `frozen` on. */
+export function beleniosElection(state: State, uuid: string): AnyElection | undefined {
+  return findElection(state, uuid)?.election
+}
+
+export function electionCeremony(state: State, uuid: string): Ceremony | undefined {
+  return findElection(state, uuid)?.ceremony
+}
+
+/** A number for the voter of a ballot that no other voter of any election has. Undefined if the credential is not on the election's roll. */
+export function voterNumber(state: State, ballot: AnyBallot): number | undefined {
+  const election = findElection(state, ballot.uuid)
+  const place = election?.roll && voterOf(election.roll, ballot)
+  return election === undefined || place === undefined ? undefined : election.index * MAX_VOTERS + place
+}
+
+/** Whether a ballot is on an election's board, even if a later ballot replaced it. */
+export function isOnBoard(state: State, uuid: string, ballotId: Uint8Array): boolean {
+  const election = findElection(state, uuid)
+  return election !== undefined && boardPosition(election, ballotId) !== undefined
+}
+
+export function isRegistered(parties: Genesis['registrars'], key: Uint8Array): boolean {
+  return parties.some((party) => equalBytes(party.publicKey, key))
+}

@@ -1,0 +1,257 @@
+/**
+ * The trustees of an exchange open tickets that registrars have struck off (tickets.ts).
+ *
+ *  - **A batch** has at least MIN_BATCH_TICKETS tickets of an exchange, and after the closing any number. An
+ *    exchange has one batch at a time, so the tickets that are named meanwhile make the next one larger. A
+ *    voter hides among those of the same batch. **A batch of one shows which credential was that voter's.**
+ *  - **From protocol version 4 on**, a batch before the closing leaves MIN_BATCH_TICKETS tickets waiting.
+ *    Otherwise a registrar could leave one voter out of a list, and have that ticket opened alone at the end.
+ *  - **No deadlines and no turns.** Any trustee that is still needed may publish the next shuffle, which fits one transaction. If two do so at the same time, the
+ *    second one makes a new shuffle, of the first one's ciphertexts. The shuffles end when those who shuffled could also decrypt together, as in mixing.ts. Then as
+ *    many decrypt. So an absent trustee holds nobody up, unless it is mandatory.
+ *  - **A false shuffle or decryption** is refused like a ballot with a false proof, and never gets into a block.
+ *  - **The last decryption names the credentials** that come out, and every validator computes them again. So a node knows which ballots it has to load before it
+ *    executes the block, and anybody who reads the chain sees who was struck off.
+ *
+ * All credentials of a batch get the same strikers: all registrars that have named any ticket of the batch. With those of each ticket, the strikers could say whose
+ * credential is whose.
+ */
+import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { decryptionBytes, shuffleBytes, sortedRow } from '../../election/any/index.ts'
+import { neededOwners, ownerOf, trusteeName, trusteePlace, verificationKeyOf } from '../elections/trustees.ts'
+import { MAX_BATCH_TICKETS, MAX_OPEN_BATCHES, MIN_BATCH_TICKETS } from '../limits.ts'
+import { struckOff } from '../paper/paper.ts'
+import { placeOf, weightAt } from '../roll/roll.ts'
+import { type ElectionState, type Find, type TallyChanges, withRecord } from '../state/election-state.ts'
+import { type ChangeLog, ticketKey } from '../state/image.ts'
+import { elementAt } from '../state/vector.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import type { TicketBatch, Tickets } from '../types.ts'
+import { encodeNamedTicket, listsOf, type NamedTicket, withTickets } from './ticket-book.ts'
+import { strikesWeight } from './ticket-evidence.ts'
+import {
+  ciphertextsIn,
+  factorsIn,
+  openedCredentials,
+  ticketBytes,
+  ticketRow,
+  verifyTicketDecryption,
+  verifyTicketShuffle,
+} from './ticket-proofs.ts'
+import { ballotOf, exchangeNumbered, ticketsOf } from './tickets.ts'
+
+/** Begins the batches that are due. With `isLastCall`, all tickets that wait are due. Returns the same object if nothing changes. */
+export function withDueBatches(
+  election: ElectionState,
+  isLastCall: boolean,
+  find: Find,
+  log: ChangeLog,
+): ElectionState {
+  const { waiting } = election.tickets
+  if (waiting.length < (isLastCall ? 1 : MIN_BATCH_TICKETS)) return election
+  const byExchange = new Map<number, number[]>()
+  for (const position of waiting) {
+    const { exchange } = elementAt(election.tickets.entries, position)
+    const known = byExchange.get(exchange)
+    if (known === undefined) byExchange.set(exchange, [position])
+    else known.push(position)
+  }
+  const kept = isLastCall || election.record.safeguards === undefined ? 0 : MIN_BATCH_TICKETS
+  let next = election
+  for (const [exchange, positions] of [...byExchange].sort(([a], [b]) => a - b)) {
+    const { open } = ticketsOf(next.record)
+    if (open.length === MAX_OPEN_BATCHES) break
+    if (open.some((batch) => batch.exchange === exchange)) continue
+    const due = positions.length - kept
+    if (!isLastCall && due < MIN_BATCH_TICKETS) continue
+    const state = exchangeNumbered(election, exchange, find)
+    assert(state !== undefined, 'a named ticket belongs to an exchange')
+    next = withBatch(next, exchange, state, positions.slice(0, batchSize(due)), log)
+  }
+  return next
+}
+
+/** Splits many tickets into batches of about the same size, so that no small one remains. */
+function batchSize(waiting: number): number {
+  return Math.ceil(waiting / Math.ceil(waiting / MAX_BATCH_TICKETS))
+}
+
+function withBatch(
+  election: ElectionState,
+  exchange: number,
+  state: ElectionState,
+  positions: readonly number[],
+  log: ChangeLog,
+): ElectionState {
+  const before = ticketsOf(election.record)
+  const changes = positions.map((position): readonly [number, NamedTicket] => {
+    return [position, { ...elementAt(election.tickets.entries, position), standing: 'opened' }]
+  })
+  for (const [position, entry] of changes)
+    log.put(ticketKey(election.index, position), encodeNamedTicket(entry))
+  const named = changes.map(([, entry]) => entry)
+  const ballots = named.map(({ ticket }) => {
+    const ballot = ballotOf(state, ticket)
+    assert(ballot !== undefined, 'a ticket that waits has a ballot')
+    return ballot
+  })
+  const number = before.batches + 1
+  const batch: TicketBatch = {
+    number,
+    exchange,
+    tickets: named.map(({ ticket }) => ticket),
+    ballots: ballots.map(({ id }) => id),
+    lists: listsOf(named),
+    strikers: named
+      .flatMap(({ by }) => by)
+      .reduce((bits, { registrar }) => (bits | (1 << registrar)) >>> 0, 0),
+    ciphertexts: ticketBytes(sortedRow(ballots.flatMap(({ ciphertext }) => ticketRow(ciphertext)))),
+    shuffles: [],
+    decryptions: [],
+  }
+  const tickets = { ...before, batches: number, open: [...before.open, batch] }
+  return withRecord({ ...election, tickets: withTickets(election.tickets, changes) }, { tickets })
+}
+
+type Work = TransactionOf<'ticketShuffle' | 'ticketDecryption'>
+
+/** A batch with the exchange whose trustees open it. */
+interface Opening {
+  readonly batch: TicketBatch
+  readonly exchange: ElectionState
+}
+
+function openingOf(election: ElectionState, number: number, find: Find): Opening | undefined {
+  const batch = election.record.tickets?.open.find((one) => one.number === number)
+  const exchange = batch && exchangeNumbered(election, batch.exchange, find)
+  return batch && exchange && { batch, exchange }
+}
+
+/** The owner numbers of the trustees whose next step would help to open a batch, and what that step is. */
+export function awaitedFor(
+  { shuffles, decryptions }: Pick<TicketBatch, 'shuffles' | 'decryptions'>,
+  { record, ceremony }: Pick<ElectionState, 'record' | 'ceremony'>,
+): { readonly step: 'shuffle' | 'decryption'; readonly owners: readonly number[] } {
+  const { draft } = record
+  const shufflers = neededOwners({ draft, decryptions: shuffles }, ceremony)
+  return shufflers.length > 0
+    ? { step: 'shuffle', owners: shufflers }
+    : { step: 'decryption', owners: neededOwners({ draft, decryptions }, ceremony) }
+}
+
+/** Checks that a trustee's shuffle or decryption of a batch comes next, without its proofs. */
+export function checkTicketWork(election: ElectionState, work: Work, find: Find): Checked {
+  const opening = openingOf(election, work.batch, find)
+  if (opening === undefined)
+    return refuse('wrong-step', `batch ${work.batch} of tickets is not open: opened already, or not begun`)
+  const { batch, exchange } = opening
+  const { record, ceremony } = exchange
+  const place = trusteePlace(record.draft, work.trustee)
+  if (place === undefined)
+    return refuse('unknown-trustee', `the exchange has no trustee with the key ${toHex(work.trustee)}`)
+  const name = trusteeName(record.draft, place)
+  const owner = ownerOf(record.draft, ceremony, place)
+  if (owner === undefined)
+    return refuse('trustee-excluded', `${name} was left out of the ceremony and has no share`)
+  const isShuffle = work.kind === 'ticketShuffle'
+  const awaited = awaitedFor(batch, exchange)
+  const before = isShuffle ? batch.shuffles : batch.decryptions
+  if ((awaited.step === 'shuffle') !== isShuffle || work.step !== before.length)
+    return refuse('wrong-step', `batch ${work.batch} of tickets waits for another ${awaited.step}`)
+  if (!awaited.owners.includes(owner))
+    return refuse('step-done', `${name} has done this step for batch ${work.batch}, or enough others have`)
+  if (isShuffle && !isSameList(work.tickets, work.step === 0 ? batch.tickets : []))
+    return refuse('malformed', `the first shuffle of batch ${work.batch}, and no other, names its tickets`)
+  const count = batch.tickets.length
+  const [bytes, expected] = isShuffle
+    ? [work.shuffle.length, shuffleBytes(1, count)]
+    : [work.decryption.length, decryptionBytes(count)]
+  return bytes === expected
+    ? ok(undefined)
+    : refuse('malformed', `${bytes} bytes for ${count} tickets, not ${expected}`)
+}
+
+/** Verifies the proofs of a shuffle or decryption, and that a last decryption names the right credentials. Depends on the state. */
+export function verifyTicketWork(election: ElectionState, work: Work, find: Find): Checked {
+  const opening = openingOf(election, work.batch, find)
+  if (opening?.exchange.election === undefined)
+    return refuse('wrong-step', `batch ${work.batch} of tickets is not open`)
+  const { batch, exchange } = opening
+  const { ciphertexts, decryptions } = batch
+  const author = trusteeName(exchange.record.draft, trusteePlace(exchange.record.draft, work.trustee)!)
+  const fault = (code: 'shuffle-invalid' | 'decryption-invalid', detail: string): Checked =>
+    refuse(code, `of ${author}: ${detail}`)
+  if (work.kind === 'ticketShuffle') {
+    const shuffled = verifyTicketShuffle(opening.exchange.election, ciphertexts, work.shuffle)
+    return shuffled.ok ? ok(undefined) : fault(shuffled.error.code, shuffled.error.detail)
+  }
+  const owner = ownerIn(exchange, work)
+  const key = verificationKeyOf(exchange.record.draft, exchange.ceremony, owner)
+  const factors = verifyTicketDecryption(opening.exchange.election, key, ciphertexts, work.decryption)
+  if (!factors.ok) return fault(factors.error.code, factors.error.detail)
+  const all = [...decryptions, { owner, factors: factors.value }]
+  const opened = openedCredentials(exchange, ciphertexts, all) ?? []
+  return isSameList(opened, work.credentials)
+    ? ok(undefined)
+    : fault('decryption-invalid', 'it names other credentials than come out')
+}
+
+function isSameList(one: readonly Uint8Array[], other: readonly Uint8Array[]): boolean {
+  return one.length === other.length && one.every((bytes, i) => equalBytes(bytes, other[i]!))
+}
+
+function ownerIn({ record, ceremony }: ElectionState, { trustee }: Pick<Work, 'trustee'>): number {
+  const owner = ownerOf(record.draft, ceremony, trusteePlace(record.draft, trustee)!)
+  assert(owner !== undefined, 'a checked shuffle or decryption is by a trustee')
+  return owner
+}
+
+export function applyTicketShuffle(
+  election: ElectionState,
+  work: TransactionOf<'ticketShuffle'>,
+  id: Uint8Array,
+  find: Find,
+): ElectionState {
+  const { batch, exchange } = openingOf(election, work.batch, find)!
+  const row = ciphertextsIn(work.shuffle, batch.tickets.length)
+  const shuffles = [...batch.shuffles, { owner: ownerIn(exchange, work), transaction: id }]
+  return withOpen(election, batch, { ...batch, ciphertexts: row, shuffles })
+}
+
+/** Adds a decryption. The last one strikes off the voters whose credentials came out. */
+export function applyTicketDecryption(
+  election: ElectionState,
+  work: TransactionOf<'ticketDecryption'>,
+  find: Find,
+  tally: TallyChanges,
+  log: ChangeLog,
+): ElectionState {
+  const { batch, exchange } = openingOf(election, work.batch, find)!
+  const owner = ownerIn(exchange, work)
+  const decryptions = [
+    ...batch.decryptions,
+    { owner, factors: factorsIn(work.decryption, batch.tickets.length) },
+  ]
+  const { draft } = exchange.record
+  if (neededOwners({ draft, decryptions }, exchange.ceremony).length > 0)
+    return withOpen(election, batch, { ...batch, decryptions })
+  const done = withOpen(election, batch, undefined)
+  const own = work.credentials.filter((credential) => {
+    const place = placeOf(done.roll!, credential)
+    return place !== undefined && strikesWeight(done.record, exchange.record, weightAt(done.roll!, place))
+  })
+  return struckOff(done, own, batch.strikers, tally, log)
+}
+
+/** Replaces an open batch. Undefined: its tickets are opened. */
+function withOpen(election: ElectionState, batch: TicketBatch, next: TicketBatch | undefined): ElectionState {
+  const before = ticketsOf(election.record)
+  const count = next === undefined ? batch.tickets.length : 0
+  const tickets: Tickets = {
+    ...before,
+    waiting: before.waiting - count,
+    opened: before.opened + count,
+    open: before.open.flatMap((one) => (one !== batch ? [one] : next === undefined ? [] : [next])),
+  }
+  return withRecord(election, { tickets })
+}

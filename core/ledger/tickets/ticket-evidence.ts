@@ -1,0 +1,153 @@
+/**
+ * Checks that a batch of tickets was opened rightly, from the transactions of registrars, voters and trustees alone. So a trustee decrypts, and an auditor believes, only
+ * what these have signed, whatever the validators certify.
+ */
+import { equalBytes, ok, type Refusal, type Result, refuse, toHex } from '../../base/index.ts'
+import { exchangeIn, sortedRow } from '../../election/any/index.ts'
+import { type AnyBallot, type AnyElection, isNumbersAnswer, verifyAnyBallots } from '../../election/index.ts'
+import { exchangeFault } from '../elections/exchange.ts'
+import { neededOwners, ownerOf, trusteePlace, verificationKeyOf } from '../elections/trustees.ts'
+import { electionOf } from '../state/election-state.ts'
+import { verifyAuthor } from '../transactions/sign.ts'
+import type { TransactionOf } from '../transactions/transaction.ts'
+import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
+import {
+  openedCredentials,
+  ticketBytes,
+  verifyTicketDecryption,
+  verifyTicketShuffle,
+} from './ticket-proofs.ts'
+
+/** What was published about a batch. */
+export interface BatchEvidence {
+  readonly tickets: readonly Uint8Array[]
+  /** The registrars' lists that name them. */
+  readonly lists: readonly TransactionOf<'ticketStrike'>[]
+  /** The ballot of each ticket in the exchange. */
+  readonly ballots: readonly AnyBallot[]
+  readonly shuffles: readonly TransactionOf<'ticketShuffle'>[]
+}
+
+/** The election whose registrars named the tickets, and the exchange whose trustees open them. */
+export interface BatchPlace {
+  readonly networkId: Uint8Array
+  readonly election: ElectionRecord
+  readonly exchange: { readonly record: ElectionRecord; readonly ceremony: Ceremony }
+}
+
+type Proven<T> = Result<T, Refusal<'unproven'>>
+
+const unproven = (detail: string): { readonly ok: false; readonly error: Refusal<'unproven'> } =>
+  refuse('unproven', detail)
+
+/** The ciphertexts of a batch after its last shuffle. Enough registrars must have signed for each ticket, and enough trustees have shuffled. */
+export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): Proven<Uint8Array> {
+  const { election, exchange } = place
+  const fault = exchangeFault(exchange.record, election)
+  const belenios = electionOf(exchange.record)
+  if (fault !== undefined || belenios === undefined)
+    return unproven(`the exchange is wrong: ${fault ?? 'it has no key'}`)
+  const wrong = listFault(place, evidence) ?? ballotFault(belenios, evidence)
+  if (wrong !== undefined) return unproven(wrong)
+  const row = evidence.ballots.flatMap(({ answers }) =>
+    answers.flatMap((answer) => (isNumbersAnswer(answer) ? [answer.choices] : [])),
+  )
+  return afterShuffles(place, belenios, ticketBytes(sortedRow(row)), evidence.shuffles)
+}
+
+function listFault(
+  { networkId, election: { draft } }: BatchPlace,
+  { tickets, lists }: BatchEvidence,
+): string | undefined {
+  const signers = new Map<string, Set<string>>(tickets.map((ticket) => [toHex(ticket), new Set()]))
+  if (signers.size !== tickets.length || tickets.length === 0)
+    return 'it has no tickets, or one of them twice'
+  for (const list of lists) {
+    const isRegistrar = draft.registrars.some((key) => equalBytes(key, list.registrar))
+    if (list.uuid !== draft.uuid || !isRegistrar || !verifyAuthor(networkId, list).ok)
+      return 'a list of its tickets is not signed by a registrar of the election'
+    for (const ticket of list.tickets) signers.get(toHex(ticket))?.add(toHex(list.registrar))
+  }
+  const alone = [...signers].find(([, { size }]) => size < draft.registrarThreshold)
+  return (
+    alone &&
+    `${alone[1].size} of ${draft.registrarThreshold} registrars have signed for the ticket ${alone[0]}`
+  )
+}
+
+function ballotFault(belenios: AnyElection, { tickets, ballots }: BatchEvidence): string | undefined {
+  const isOwn = (ballot: AnyBallot, i: number): boolean =>
+    ballot.uuid === belenios.uuid &&
+    equalBytes(ballot.electionHash, belenios.hash) &&
+    equalBytes(ballot.credential, tickets[i]!)
+  if (ballots.length !== tickets.length || !ballots.every(isOwn)) return 'a ballot belongs to another ticket'
+  return verifyAnyBallots(belenios, ballots).every(({ ok }) => ok)
+    ? undefined
+    : 'a ballot is not signed with its ticket'
+}
+
+function afterShuffles(
+  { networkId, exchange: { record, ceremony } }: BatchPlace,
+  belenios: AnyElection,
+  ciphertexts: Uint8Array,
+  shuffles: BatchEvidence['shuffles'],
+): Proven<Uint8Array> {
+  const owners: { readonly owner: number }[] = []
+  let present = ciphertexts
+  for (const shuffle of shuffles) {
+    const owner = ownerBy(record, ceremony, shuffle.trustee)
+    const next = verifyTicketShuffle(belenios, present, shuffle.shuffle)
+    if (owner === undefined || !next.ok || !verifyAuthor(networkId, shuffle).ok)
+      return unproven(`shuffle ${owners.length + 1} is false`)
+    owners.push({ owner })
+    present = next.value
+  }
+  return neededOwners({ draft: record.draft, decryptions: owners }, ceremony).length === 0
+    ? ok(present)
+    : unproven('too few trustees have shuffled')
+}
+
+function ownerBy({ draft }: ElectionRecord, ceremony: Ceremony, trustee: Uint8Array): number | undefined {
+  const place = trusteePlace(draft, trustee)
+  return place === undefined ? undefined : ownerOf(draft, ceremony, place)
+}
+
+/** The credentials that came out of a batch, from the trustees' decryptions of its proven ciphertexts. */
+export function provenCredentials(
+  { networkId, exchange }: BatchPlace,
+  ciphertexts: Uint8Array,
+  decryptions: readonly TransactionOf<'ticketDecryption'>[],
+): Proven<readonly Uint8Array[]> {
+  const { record, ceremony } = exchange
+  const belenios = electionOf(record)
+  const given: TicketBatch['decryptions'][number][] = []
+  for (const one of decryptions) {
+    const owner = ownerBy(record, ceremony, one.trustee)
+    const factors =
+      owner === undefined || belenios === undefined || !verifyAuthor(networkId, one).ok
+        ? undefined
+        : verifyTicketDecryption(
+            belenios,
+            verificationKeyOf(record.draft, ceremony, owner),
+            ciphertexts,
+            one.decryption,
+          )
+    if (owner === undefined || factors?.ok !== true)
+      return unproven(`decryption ${given.length + 1} is false`)
+    given.push({ owner, factors: factors.value })
+  }
+  const credentials = openedCredentials(exchange, ciphertexts, given)
+  return credentials === undefined ? unproven('too few trustees have decrypted') : ok(credentials)
+}
+
+/**
+ * Whether an opened ticket of this exchange strikes off a credential that has this weight on the roll. A
+ * voter of a reserve can hand in a credential that an earlier exchange has made public. That one keeps its
+ * owner's weight, and must not be struck off in the voter's place. Drafts from before protocol version 4 keep
+ * the old rule, so that clients need not know when a batch was opened.
+ */
+export function strikesWeight(election: ElectionRecord, exchange: ElectionRecord, weight: bigint): boolean {
+  if ((election.safeguards?.draftedAt ?? 0) === 0) return true
+  const stated = exchangeIn(exchange.draft.questions)
+  return stated?.isReserve !== true || stated.weight === weight
+}

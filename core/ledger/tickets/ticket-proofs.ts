@@ -1,0 +1,166 @@
+/**
+ * What trustees publish to open a batch of tickets (ticket-batches.ts): shuffles of its ciphertexts, then partial decryptions, each with its proof. They have the compact
+ * forms of a mixnet with one question.
+ *
+ * The text in the proofs of a decryption (specification 4.20) is longer here: it also has the hash of the ciphertexts and of all factors. Belenios does not hash the
+ * factors, so a trustee that chooses the commitments first can find a false factor, a random point, for which the proof verifies. In a tally this shows, because the
+ * result is no number. Here it would save a voter from being struck off.
+ */
+import {
+  assert,
+  concat,
+  concatAll,
+  ok,
+  type Refusal,
+  type Result,
+  refuse,
+  toHex,
+  unwrap,
+} from '../../base/index.ts'
+import { POINT_BYTES, type Point, type Random, sha256 } from '../../crypto/index.ts'
+import {
+  combineDecryptions,
+  createShuffle,
+  decodeLongDecryption,
+  decodeRow,
+  decodeShuffle,
+  encodeLongDecryption,
+  encodeShuffle,
+  exchangedCredentials,
+  shuffleProblem,
+} from '../../election/any/index.ts'
+import {
+  type AnyElection,
+  createPartialDecryption,
+  type EncodedCiphertext,
+  type EncryptedTally,
+  type PartialDecryption,
+  verifyPartialDecryption,
+} from '../../election/index.ts'
+import { trusteesOf } from '../elections/trustees.ts'
+import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
+
+/** The exchange to which the tickets belong. */
+export interface TicketExchange {
+  readonly record: Pick<ElectionRecord, 'draft'>
+  readonly ceremony: Ceremony
+}
+
+type Proved = Result<Uint8Array, Refusal<'shuffle-invalid' | 'decryption-invalid'>>
+
+/** Two points. */
+const CIPHERTEXT_BYTES = 64
+
+/** The ciphertexts in these bytes. */
+export function ticketRow(bytes: Uint8Array): readonly EncodedCiphertext[] {
+  return Array.from({ length: bytes.length / CIPHERTEXT_BYTES }, (_, i) => {
+    const at = i * CIPHERTEXT_BYTES
+    return {
+      alpha: bytes.slice(at, at + POINT_BYTES),
+      beta: bytes.slice(at + POINT_BYTES, at + CIPHERTEXT_BYTES),
+    }
+  })
+}
+
+export function ticketBytes(row: readonly EncodedCiphertext[]): Uint8Array {
+  return concatAll(row.flatMap(({ alpha, beta }) => [alpha, beta]))
+}
+
+/** Shuffles the ciphertexts of a batch. Returns the compact form. */
+export function createTicketShuffle(
+  exchange: AnyElection,
+  ciphertexts: Uint8Array,
+  random: Random,
+): Uint8Array {
+  return encodeShuffle(createShuffle(exchange, [ticketRow(ciphertexts)], random))
+}
+
+/** Verifies a shuffle of a batch. Returns the ciphertexts after it. */
+export function verifyTicketShuffle(
+  exchange: AnyElection,
+  ciphertexts: Uint8Array,
+  shuffle: Uint8Array,
+): Proved {
+  const before = ticketRow(ciphertexts)
+  const decoded = decodeShuffle(shuffle, 1, before.length)
+  if (!decoded.ok) return refuse('shuffle-invalid', decoded.error.detail)
+  const { ciphertexts: after, proofs } = decoded.value
+  const problem = shuffleProblem(exchange, before, after[0]!, proofs[0]!)
+  return problem === undefined ? ok(ticketBytes(after[0]!)) : refuse('shuffle-invalid', problem)
+}
+
+/** The ciphertexts in a verified shuffle of `count` tickets. */
+export function ciphertextsIn(shuffle: Uint8Array, count: number): Uint8Array {
+  return ticketBytes(unwrap(decodeShuffle(shuffle, 1, count)).ciphertexts[0]!)
+}
+
+/** The factors in a verified decryption of `count` tickets. */
+export function factorsIn(decryption: Uint8Array, count: number): Uint8Array {
+  return factorBytes(unwrap(decodeLongDecryption(decryption, [count])).factors)
+}
+
+/** Decrypts the shuffled ciphertexts of a batch with a trustee's private key for the exchange. Returns the compact form. */
+export function createTicketDecryption(
+  exchange: AnyElection,
+  ciphertexts: Uint8Array,
+  privateKey: bigint,
+  random: Random,
+): Uint8Array {
+  const tally = tallyOf(ciphertexts)
+  const { factors } = createPartialDecryption(exchange, tally, privateKey, random)
+  // The factors do not depend on the text of the proofs, which needs them.
+  const bound = boundTo(exchange, ciphertexts, factorBytes(factors))
+  return encodeLongDecryption(createPartialDecryption(bound, tally, privateKey, random))
+}
+
+/** Verifies a trustee's decryption of a batch. Returns its factors. `key` is the trustee's verification key in the exchange. */
+export function verifyTicketDecryption(
+  exchange: AnyElection,
+  key: Point,
+  ciphertexts: Uint8Array,
+  decryption: Uint8Array,
+): Proved {
+  const tally = tallyOf(ciphertexts)
+  const decoded = decodeLongDecryption(decryption, [tally.ciphertexts[0]!.length])
+  if (!decoded.ok) return refuse('decryption-invalid', decoded.error.detail)
+  const factors = factorBytes(decoded.value.factors)
+  const verified = verifyPartialDecryption(boundTo(exchange, ciphertexts, factors), tally, key, decoded.value)
+  return verified.ok ? ok(factors) : refuse('decryption-invalid', verified.error.detail)
+}
+
+/** The credentials that come out of a batch, in the order of a roll. Undefined if more decryptions are needed. */
+export function openedCredentials(
+  { record, ceremony }: TicketExchange,
+  ciphertexts: Uint8Array,
+  decryptions: TicketBatch['decryptions'],
+): readonly Uint8Array[] | undefined {
+  const owned = decryptions.map(({ owner, factors }) => ({ owner, decryption: withoutProofs(factors) }))
+  const points = combineDecryptions(trusteesOf(record.draft, ceremony), tallyOf(ciphertexts), owned)
+  return points.ok ? exchangedCredentials(points.value.flat()) : undefined
+}
+
+function tallyOf(ciphertexts: Uint8Array): EncryptedTally {
+  const row = decodeRow(ticketRow(ciphertexts))
+  assert(row !== undefined, 'the ciphertexts of verified ballots and shuffles are valid')
+  return { ciphertexts: [row] }
+}
+
+function factorBytes(factors: PartialDecryption['factors']): Uint8Array {
+  return concatAll(factors.flat())
+}
+
+function withoutProofs(factors: Uint8Array): PartialDecryption {
+  const row = Array.from({ length: factors.length / POINT_BYTES }, (_, i) =>
+    factors.slice(i * POINT_BYTES, (i + 1) * POINT_BYTES),
+  )
+  return { factors: [row], proofs: [] }
+}
+
+/** What the proofs of a decryption are bound to, in place of the fingerprint of the exchange alone. */
+function boundTo(
+  { fingerprint }: AnyElection,
+  ciphertexts: Uint8Array,
+  factors: Uint8Array,
+): Pick<AnyElection, 'fingerprint'> {
+  return { fingerprint: `${fingerprint}|tickets|${toHex(sha256(concat(ciphertexts, factors)))}` }
+}

@@ -1,0 +1,238 @@
+/**
+ * Votes on paper without the voter's telephone, in an election whose roll comes from an exchange (`core/election/any/exchange.ts`). Nobody knows the voter's
+ * credential, but registrars know the voter's ticket, and the trustees can open the ballot in which the ticket's owner handed in the credential.
+ *
+ *  - **Registrars name tickets**, each in its own lists and in any order. As with credentials (paper.ts), a ticket is struck off when as many registrars have named
+ *    it as must sign the roll. It must be on the roll of an exchange that made credentials for this election. No entry can be taken back.
+ *  - **Whoever is opened is struck off.** Tickets are opened in batches (ticket-batches.ts), and the block with the last decryption strikes off what comes out, also if
+ *    the voter has voted electronically. So registrars cannot look a voter up without taking the vote away in public. Each ticket is opened once.
+ *  - **A ticket without a ballot** on the board of its exchange stands for no credential. It is only noted.
+ *
+ * **The closing waits.** Registrars can name tickets until the election closes. Then the last call comes: all that still wait are opened, however few they are. The
+ * election stays in the phase `sorting` until the last one is struck off, and only then are its ballots counted. So nobody who was named in time votes twice, however slow
+ * the trustees are. A last call before the closing would have to guess how long they take, would exclude whoever votes on paper in the last minutes, and would
+ * leave the question open what to do if they take longer. Waiting costs little: the trustees of an exchange are those of its election, so the result depends on
+ * them anyway. But they must keep the keys of the exchange until the election has its result.
+ *
+ * An exchange in reserve counts only if the first one was abandoned. Otherwise the same voter could be opened in two batches, once by each ticket, and only that
+ * voter's credential would be in both.
+ */
+import { ok, refuse, toHex } from '../../base/index.ts'
+import { type Exchange, exchangeIn, exchangeUuid, groupOf, isReserveOf } from '../../election/any/index.ts'
+import { compareCredentials } from '../../election/index.ts'
+import { countingExchanges, exchangeFaultInVersion3 } from '../elections/exchange.ts'
+import { MAX_BATCH_TICKETS, MAX_EXCHANGES, MAX_VOTERS } from '../limits.ts'
+import { numberOf } from '../paper/paper.ts'
+import { ZERO_ROOT } from '../proofs/merkle.ts'
+import { placeOf } from '../roll/roll.ts'
+import { countingBallot, type ElectionState, type Find, withRecord } from '../state/election-state.ts'
+import { type ChangeLog, ticketKey } from '../state/image.ts'
+import { elementAt } from '../state/vector.ts'
+import type { Checked, TransactionOf } from '../transactions/transaction.ts'
+import type { Unsigned } from '../transactions/transaction-ssz.ts'
+import type { ElectionRecord, Tickets } from '../types.ts'
+import { encodeNamedTicket, hasNamed, type NamedTicket, ticketPosition, withTickets } from './ticket-book.ts'
+
+export function ticketsOf({ draft, tickets }: ElectionRecord): Tickets {
+  return (
+    tickets ?? {
+      entriesRoot: ZERO_ROOT,
+      lists: draft.registrars.map(() => 0),
+      ...{ named: 0, waiting: 0, absent: 0, opened: 0, batches: 0, open: [] },
+    }
+  )
+}
+
+/** Whether the ballots of an election cannot be counted yet, because voters who voted on paper are still to be struck off. */
+export function awaitsTickets({ tickets }: Pick<ElectionRecord, 'tickets'>): boolean {
+  return (tickets?.waiting ?? 0) > 0
+}
+
+/** How many voters on paper cannot vote electronically: those who are struck off, and those who had no credential. There must be as many paper ballots. */
+export function votersOnPaper({ paper, tickets }: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
+  return (paper?.struck ?? 0) + (tickets?.absent ?? 0)
+}
+
+/** How many voters too few registrars have struck off, by credential or by ticket. */
+export function undecidedStrikes({ paper, tickets }: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
+  const credentials = paper === undefined ? 0 : paper.named - paper.struck
+  return tickets === undefined
+    ? credentials
+    : credentials + tickets.named - tickets.waiting - tickets.absent - tickets.opened
+}
+
+interface NumberedExchange extends Exchange {
+  /** Its number among the exchanges of the election. */
+  readonly number: number
+  readonly state: ElectionState
+}
+
+export function exchangeNumbered(
+  { record }: Pick<ElectionState, 'record'>,
+  number: number,
+  find: Find,
+): ElectionState | undefined {
+  return find(exchangeUuid(record.draft.uuid, number))
+}
+
+/**
+ * The exchanges that made credentials for the roll of this election. What one of them is never changes, because results and abandonments are final. Blocks depend on
+ * this, so the rules of exchange.ts are part of the protocol from version 3 on.
+ */
+function heldExchanges(election: ElectionState, find: Find): readonly NumberedExchange[] {
+  const all = exchangesOf(election, find)
+  const isNeeded = (reserve: Exchange): boolean =>
+    all.some((first) => isReserveOf(reserve, first) && first.state.record.phase === 'abandoned')
+  return all.filter((one) => one.state.record.phase === 'tallied' && (!one.isReserve || isNeeded(one)))
+}
+
+/** The exchanges that count. Version 3 also took those with other registrars, and several for the same voters. */
+function exchangesOf(election: ElectionState, find: Find): readonly NumberedExchange[] {
+  const numbered: ElectionState[] = []
+  const most = election.record.safeguards === undefined ? Number.POSITIVE_INFINITY : MAX_EXCHANGES
+  while (numbered.length < most) {
+    const state = exchangeNumbered(election, numbered.length, find)
+    if (state === undefined) break
+    numbered.push(state)
+  }
+  if (election.record.safeguards !== undefined)
+    return countingExchanges(election.record, numbered).map(({ found, ...stated }) => ({
+      ...stated,
+      number: numbered.indexOf(found),
+      state: found,
+    }))
+  return numbered.flatMap((state, number) => {
+    const stated = exchangeIn(state.record.draft.questions)
+    const isOwn = stated !== undefined && exchangeFaultInVersion3(state.record, election.record) === undefined
+    return isOwn ? [{ ...stated, number, state }] : []
+  })
+}
+
+/**
+ * The exchange in which a ticket is opened. A ticket that was named before keeps its exchange, unless that
+ * no longer counts since the upgrade to version 4.
+ */
+function exchangeFor(
+  exchanges: readonly NumberedExchange[],
+  ticket: Uint8Array,
+  known: NamedTicket | undefined,
+): NumberedExchange | undefined {
+  return exchanges.find(({ number }) => number === known?.exchange) ?? exchangeOf(exchanges, ticket)
+}
+
+function exchangeOf(
+  exchanges: readonly NumberedExchange[],
+  ticket: Uint8Array,
+): NumberedExchange | undefined {
+  return exchanges.find(
+    ({ group, groups, state: { roll } }) =>
+      groupOf(ticket, groups) === group && roll !== undefined && placeOf(roll, ticket) !== undefined,
+  )
+}
+
+/** Checks a list of tickets, without its signature. The phase must be checked before. */
+export function checkTicketStrike(
+  election: ElectionState,
+  { registrar, tickets }: TransactionOf<'ticketStrike'>,
+  find: Find,
+): Checked {
+  const { tickets: book } = election
+  if (tickets.length < 1 || tickets.length > MAX_BATCH_TICKETS)
+    return refuse(
+      'strike-invalid',
+      `${tickets.length} tickets in a list, allowed are 1 to ${MAX_BATCH_TICKETS}`,
+    )
+  // Version 3 also counted the tickets that are in the book already.
+  const added =
+    election.record.safeguards === undefined
+      ? tickets
+      : tickets.filter((ticket) => ticketPosition(book, ticket) === undefined)
+  if (book.entries.length + added.length > MAX_VOTERS)
+    return refuse('strike-invalid', `more than ${MAX_VOTERS} tickets are named`)
+  const number = numberOf(election.record.draft, registrar)
+  const exchanges = heldExchanges(election, find)
+  let isNew = false
+  for (const [i, ticket] of tickets.entries()) {
+    if (i > 0 && compareCredentials(tickets[i - 1]!, ticket) >= 0)
+      return refuse('strike-invalid', `ticket ${i} of the list does not ascend: unsorted or twice there`)
+    const position = ticketPosition(book, ticket)
+    const entry = position === undefined ? undefined : elementAt(book.entries, position)
+    if (entry !== undefined && (entry.standing !== 'named' || hasNamed(entry, number))) continue
+    if (exchangeFor(exchanges, ticket, entry) === undefined)
+      return refuse(
+        'unknown-ticket',
+        `the ticket ${toHex(ticket)} is on the roll of no exchange that made credentials for this election`,
+      )
+    isNew = true
+  }
+  return isNew
+    ? ok(undefined)
+    : refuse('already-struck', 'this registrar, or enough others, have struck off all tickets of the list')
+}
+
+/** Notes who has named the tickets. `id` is that of the transaction. */
+export function applyTicketStrike(
+  election: ElectionState,
+  { registrar, tickets: named }: TransactionOf<'ticketStrike'>,
+  id: Uint8Array,
+  find: Find,
+  log: ChangeLog,
+): ElectionState {
+  const number = numberOf(election.record.draft, registrar)
+  const exchanges = heldExchanges(election, find)
+  const { registrarThreshold } = election.record.draft
+  const before = ticketsOf(election.record)
+  let { waiting, absent } = before
+  const { entries } = election.tickets
+  let length = entries.length
+  const changes: (readonly [number, NamedTicket])[] = []
+  for (const ticket of named) {
+    const found = ticketPosition(election.tickets, ticket)
+    const known = found === undefined ? undefined : elementAt(entries, found)
+    if (known !== undefined && (known.standing !== 'named' || hasNamed(known, number))) continue
+    const { number: exchange, state } = exchangeFor(exchanges, ticket, known)!
+    const by = [...(known?.by ?? []), { registrar: number, list: id }]
+    let standing: NamedTicket['standing'] = 'named'
+    if (by.length === registrarThreshold) {
+      standing = ballotOf(state, ticket) === undefined ? 'absent' : 'waiting'
+      if (standing === 'absent') absent += 1
+      else waiting += 1
+    }
+    const entry: NamedTicket = { ticket, exchange, standing, by }
+    const position = found ?? length++
+    log.put(ticketKey(election.index, position), encodeNamedTicket(entry))
+    changes.push([position, entry])
+  }
+  const lists = before.lists.with(number, before.lists[number]! + 1)
+  const tickets = { ...before, lists, named: length, waiting, absent }
+  return withRecord({ ...election, tickets: withTickets(election.tickets, changes) }, { tickets })
+}
+
+/** The ballot with which the owner of a ticket handed in a credential. */
+export interface ExchangeBallot {
+  readonly id: Uint8Array
+  /** Its only ciphertext: alpha and beta. */
+  readonly ciphertext: Uint8Array
+}
+
+export function ballotOf(exchange: ElectionState, ticket: Uint8Array): ExchangeBallot | undefined {
+  const place = exchange.roll && placeOf(exchange.roll, ticket)
+  const id = place === undefined ? undefined : countingBallot(exchange, place)
+  const ciphertext = place === undefined ? undefined : exchange.numbers.get(place)
+  return id === undefined || ciphertext === undefined ? undefined : { id, ciphertext }
+}
+
+/** Splits tickets into unsigned lists within the limits. `tickets` may have any order, but no duplicates. */
+export function splitTicketStrikes(
+  uuid: string,
+  registrar: Uint8Array,
+  tickets: readonly Uint8Array[],
+): readonly Unsigned<TransactionOf<'ticketStrike'>>[] {
+  const sorted = [...tickets].sort(compareCredentials)
+  return Array.from({ length: Math.ceil(sorted.length / MAX_BATCH_TICKETS) }, (_, i) => ({
+    kind: 'ticketStrike',
+    uuid,
+    registrar,
+    tickets: sorted.slice(i * MAX_BATCH_TICKETS, (i + 1) * MAX_BATCH_TICKETS),
+  }))
+}

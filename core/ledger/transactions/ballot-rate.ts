@@ -1,0 +1,73 @@
+/**
+ * The limit on the ballots of one credential in one minute of block time. The board keeps every ballot, so
+ * without it one voter could fill the validators' disks. The total has no limit, because a thief of the
+ * credential could use it up.
+ *
+ * The record says which minute had the last ballot, and at which position of the board that minute began. The
+ * counts follow from the board, so they are not stored.
+ */
+import { ok, refuse } from '../../base/index.ts'
+import { MAX_BALLOTS_PER_MINUTE } from '../limits.ts'
+import type { Checked } from './transaction.ts'
+
+/** Numbers of ballots, by the voter's place on the roll. */
+export type BallotCounts = ReadonlyMap<number, number>
+
+/** The ballots of the last minute that had any. */
+export interface RecentBallots {
+  /** Minutes since 1970. */
+  readonly minute: number
+  /** Position on the board of the minute's first ballot. */
+  readonly from: number
+  /** One for each block, so that a block copies no counts. */
+  readonly counts: readonly BallotCounts[]
+}
+
+export const NO_RECENT_BALLOTS: RecentBallots = { minute: 0, from: 0, counts: [] }
+
+const minuteOf = (time: number): number => Math.floor(time / 60_000)
+
+/** Counts a voter's ballots in earlier blocks of the minute of `time`. */
+export function recentBallotsOf({ minute, counts }: RecentBallots, place: number, time: number): number {
+  if (minute !== minuteOf(time)) return 0
+  return counts.reduce((sum, ofBlock) => sum + (ofBlock.get(place) ?? 0), 0)
+}
+
+/** Checks that a voter who has cast so many ballots in this minute may cast another one. */
+export function checkBallotRate(ballots: number): Checked {
+  return ballots < MAX_BALLOTS_PER_MINUTE
+    ? ok(undefined)
+    : refuse(
+        'too-often',
+        `this credential has cast ${MAX_BALLOTS_PER_MINUTE} ballots in this minute; send the ballot again in a minute`,
+      )
+}
+
+/** Adds the ballots of a block at `time`, which begin at `position` on the board. */
+export function withRecent(
+  recent: RecentBallots,
+  counts: BallotCounts,
+  position: number,
+  time: number,
+): RecentBallots {
+  const minute = minuteOf(time)
+  return minute === recent.minute
+    ? { ...recent, counts: [...recent.counts, counts] }
+    : { minute, from: position, counts: [counts] }
+}
+
+/** Counts the ballots from position `from` to the end of a board again, after a restart. */
+export function loadRecent(
+  minute: number,
+  from: number,
+  length: number,
+  voterAt: (position: number) => number,
+): RecentBallots {
+  if (minute === 0) return NO_RECENT_BALLOTS
+  const counts = new Map<number, number>()
+  for (let position = from; position < length; position++) {
+    const place = voterAt(position)
+    counts.set(place, (counts.get(place) ?? 0) + 1)
+  }
+  return { minute, from, counts: [counts] }
+}

@@ -1,0 +1,283 @@
+/**
+ * The cheap checks of a transaction: registered author, phase, roll, duplicates. They come first (T10);
+ * `verify.ts` then verifies signatures and proofs.
+ */
+import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { type AnyBallot, ballotId, tracker } from '../../election/index.ts'
+import { type CeremonyTransaction, checkCeremonyStep } from '../ceremony/check-ceremony.ts'
+import { checkNewDraft } from '../elections/new-draft.ts'
+import { safeguarded } from '../elections/safeguards.ts'
+import { phaseAfterOpen } from '../elections/sorting.ts'
+import { neededOwners, ownerOf, trusteeName, trusteePlace } from '../elections/trustees.ts'
+import { checkAcceptance } from '../governance/acceptance.ts'
+import { checkEvidence } from '../governance/evidence.ts'
+import { checkApproval, checkMotion, nextRules } from '../governance/governance.ts'
+import { CHUNK_ENTRIES, MAX_BALLOTS, MAX_MIXED, MAX_ROLL_REPLACEMENTS } from '../limits.ts'
+import { checkMixingPart, NO_FACTOR_PROOF } from '../mixing/mixing.ts'
+import { mixedQuestions } from '../mixing/mixnet.ts'
+import { checkRollStrike } from '../paper/paper.ts'
+import { checkPaperTotals } from '../paper/paper-totals.ts'
+import { checkChunk, checkNextChunk } from '../roll/pending-roll.ts'
+import { hasPlace } from '../roll/place-set.ts'
+import { voterOf } from '../roll/roll.ts'
+import { checkRollShare } from '../roll/roll-share.ts'
+import { boardPosition, type ElectionState, type Find, isStruckOff } from '../state/election-state.ts'
+import { findElection, type State } from '../state/state.ts'
+import { checkTicketWork } from '../tickets/ticket-batches.ts'
+import { checkTicketStrike } from '../tickets/tickets.ts'
+import type { ElectionDraft, ElectionRecord, Phase } from '../types.ts'
+import { checkBallotRate, recentBallotsOf } from './ballot-rate.ts'
+import { verifyAuthor } from './sign.ts'
+import { checkStep, stepOf } from './steps.ts'
+import type { Checked, Transaction, TransactionOf } from './transaction.ts'
+import { isInLongerForm } from './transaction-ssz.ts'
+
+/**
+ * Checks a transaction for the pool: form, phase at `time`, authorship, roll, duplicates. Verifies no proofs.
+ * It applies the limits of protocol version 4 in older versions, too, although a block of such a version may
+ * exceed them.
+ */
+export function checkTransaction(state: State, transaction: Transaction, time: number): Checked {
+  // Finding an election's exchanges can cost far more than a signature, so a stranger must not be able to ask
+  // for it.
+  const author = transaction.kind === 'ticketStrike' ? verifyAuthor(state.networkId, transaction) : undefined
+  if (author?.ok === false) return author
+  return checkIn(state, (uuid) => findElection(state, uuid), transaction, time, true)
+}
+
+/**
+ * Checks a transaction for the next block. With `hasLimits`, the limits of protocol version 4 on each party
+ * apply.
+ */
+export function checkIn(
+  state: State,
+  find: Find,
+  transaction: Transaction,
+  time: number,
+  hasLimits: boolean,
+): Checked {
+  const { kind } = transaction
+  const rules = nextRules(state)
+  if (rules?.takes(kind) !== true)
+    return refuse('wrong-version', `the next block's protocol version knows no transaction of kind ${kind}`)
+  if (kind !== 'ballot' && rules.hasSafeguards !== true && isInLongerForm(transaction))
+    return refuse('wrong-version', 'steps and proofs of factors need protocol version 4')
+  if (kind === 'draft') return checkNewDraft(state, find, transaction, time, hasLimits)
+  if (kind === 'evidence') return checkEvidence(state, transaction)
+  if (kind === 'motion') return checkMotion(state, transaction)
+  if (kind === 'approval') return checkApproval(state, transaction)
+  if (kind === 'acceptance') return checkAcceptance(state, transaction)
+  const uuid = kind === 'ballot' ? transaction.ballot.uuid : transaction.uuid
+  const found = find(uuid)
+  if (found === undefined) return refuse('unknown-election', `no election ${uuid.slice(0, 64)}`)
+  const election = rules.hasSafeguards === true ? safeguarded(found) : found
+  if ('registrar' in transaction) {
+    const { registrar } = transaction
+    if (!election.record.draft.registrars.some((key) => equalBytes(key, registrar)))
+      return refuse('unknown-registrar', `the election has no registrar with the key ${toHex(registrar)}`)
+  }
+  if (kind === 'rollChunk') {
+    const checked = checkRollChunk(election, transaction, time)
+    return checked.ok && hasLimits ? checkRollShare(state, transaction.registrar) : checked
+  }
+  if (kind === 'rollSignature') return checkRollSignature(election, transaction, time)
+  if (kind === 'rollStrike') return checkStrike(election, transaction, time)
+  if (kind === 'ticketStrike') return checkTickets(election, transaction, time, find)
+  if (kind === 'ticketShuffle' || kind === 'ticketDecryption')
+    return checkTicketWork(election, transaction, find)
+  if (kind === 'paperTotals') return checkTotals(election, transaction, time, hasLimits)
+  if (kind === 'ballot') return checkBallot(election, transaction.ballot, time, hasLimits)
+  if (kind === 'partialDecryption') return checkDecryption(election, transaction)
+  if (kind === 'mixingPart') return checkMixingPart(election, transaction)
+  return checkCeremony(election, transaction, time)
+}
+
+/**
+ * The phase that a block at `time` sees, even if no block has recorded the change yet. An election is open
+ * while opensAt <= time < closesAt.
+ */
+function phaseAt(record: ElectionRecord, time: number): Phase {
+  const { phase, draft } = record
+  if (phase === 'draft' && time >= draft.opensAt) return 'abandoned'
+  if (phase === 'frozen' && time >= draft.opensAt) return time < draft.closesAt ? 'open' : 'decrypting'
+  return phase === 'open' && time >= draft.closesAt ? phaseAfterOpen(record) : phase
+}
+
+function checkPhase(record: ElectionRecord, time: number, wanted: Phase): Checked {
+  const phase = phaseAt(record, time)
+  return phase === wanted
+    ? ok(undefined)
+    : refuse('wrong-phase', `the election is in phase ${phase}, this belongs to ${wanted}`)
+}
+
+function checkCeremony(election: ElectionState, transaction: CeremonyTransaction, time: number): Checked {
+  const phase = checkPhase(election.record, time, 'draft')
+  return phase.ok ? checkCeremonyStep(election, transaction) : phase
+}
+
+function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk'>, time: number): Checked {
+  if (election.roll !== undefined)
+    return refuse('roll-exists', 'the roll is accepted and cannot change any more')
+  const phase = checkPhase(election.record, time, 'draft')
+  if (!phase.ok) return phase
+  const form = checkChunk(chunk)
+  if (!form.ok) return form
+  const mixed = checkMixedRoll(election.record.draft, chunk)
+  if (!mixed.ok) return mixed
+  const complete = election.rolls.find(
+    ({ roll, hash }) => roll !== undefined && equalBytes(hash, chunk.rollHash),
+  )
+  if (complete !== undefined) return refuse('roll-exists', 'this roll is complete')
+  const pending = election.rolls.find(
+    ({ registrar, hash }) => equalBytes(registrar, chunk.registrar) && equalBytes(hash, chunk.rollHash),
+  )
+  const step = stepOf({ ...election.record, rolls: election.rolls }, chunk)
+  const stepped = checkStep(chunk, step)
+  if (!stepped.ok) return stepped
+  if (step > MAX_ROLL_REPLACEMENTS)
+    return refuse(
+      'roll-invalid',
+      `this registrar has replaced its roll ${MAX_ROLL_REPLACEMENTS} times; another registrar must publish this one`,
+    )
+  return pending === undefined ? checkReplacement(election, chunk.registrar) : checkNextChunk(pending, chunk)
+}
+
+/** Keeps a registrar from dropping another one's signature. */
+function checkReplacement({ record, rolls }: ElectionState, registrar: Uint8Array): Checked {
+  const own = rolls.find((roll) => equalBytes(roll.registrar, registrar))
+  if (record.safeguards === undefined || own === undefined) return ok(undefined)
+  return own.signers.every((signer) => equalBytes(signer, registrar))
+    ? ok(undefined)
+    : refuse(
+        'roll-invalid',
+        "another registrar has signed this registrar's earlier roll; that registrar must publish the new one",
+      )
+}
+
+/** Numbers cannot be multiplied by a weight, and a mixnet has a limit. */
+function checkMixedRoll(
+  draft: ElectionDraft,
+  { isWeighted, index, count, entries }: TransactionOf<'rollChunk'>,
+): Checked {
+  const questions = mixedQuestions(draft)
+  if (questions === 0) return ok(undefined)
+  if (isWeighted) return refuse('roll-invalid', 'with rankings or grades, every voter has one vote')
+  const voters = (count - 1) * CHUNK_ENTRIES + (index === count - 1 ? entries.length : 1)
+  return voters * questions <= MAX_MIXED
+    ? ok(undefined)
+    : refuse('roll-invalid', `with rankings or grades, at most ${Math.floor(MAX_MIXED / questions)} voters`)
+}
+
+function checkRollSignature(
+  election: ElectionState,
+  signature: TransactionOf<'rollSignature'>,
+  time: number,
+): Checked {
+  const { registrar, rollHash } = signature
+  if (election.roll !== undefined) return refuse('roll-exists', 'the roll is accepted already')
+  const phase = checkPhase(election.record, time, 'draft')
+  if (!phase.ok) return phase
+  const pending = election.rolls.find(({ roll, hash }) => roll !== undefined && equalBytes(hash, rollHash))
+  if (pending === undefined)
+    return refuse('roll-incomplete', `no complete roll has the hash ${toHex(rollHash)}`)
+  return pending.signers.some((key) => equalBytes(key, registrar))
+    ? refuse('already-signed', 'this registrar has signed this roll already')
+    : checkStep(signature, stepOf(election.record, signature))
+}
+
+function checkStrike(election: ElectionState, strike: TransactionOf<'rollStrike'>, time: number): Checked {
+  const phase = phaseAt(election.record, time)
+  return phase === 'frozen' || phase === 'open'
+    ? checkRollStrike(election, strike)
+    : refuse('wrong-phase', `the election is in phase ${phase}: voters are struck off before it closes`)
+}
+
+function checkTickets(
+  election: ElectionState,
+  strike: TransactionOf<'ticketStrike'>,
+  time: number,
+  find: Find,
+): Checked {
+  const phase = phaseAt(election.record, time)
+  if (phase === 'frozen' || phase === 'open') return checkTicketStrike(election, strike, find)
+  return phase === 'draft' || phase === 'abandoned'
+    ? refuse('wrong-phase', `the election is in phase ${phase}: voters are struck off once it has its roll`)
+    : refuse(
+        'too-late',
+        'the election has closed: electronic ballots of voters who were not named in time count, so their paper ballots must not',
+      )
+}
+
+function checkTotals(
+  election: ElectionState,
+  stated: TransactionOf<'paperTotals'>,
+  time: number,
+  hasLimits: boolean,
+): Checked {
+  const phase = phaseAt(election.record, time)
+  return phase === 'sorting' || phase === 'decrypting' || phase === 'tallied'
+    ? checkPaperTotals(election, stated, hasLimits)
+    : refuse(
+        'wrong-phase',
+        `the election is in phase ${phase}: paper ballots are counted after it has closed`,
+      )
+}
+
+function checkBallot(election: ElectionState, ballot: AnyBallot, time: number, hasLimits: boolean): Checked {
+  const { record, roll } = election
+  const phase = phaseAt(record, time)
+  if (phase !== 'open')
+    return refuse('not-open', `the election is in phase ${phase}: ballots are taken while it is open`)
+  if (record.electionHash === undefined || !equalBytes(record.electionHash, ballot.electionHash))
+    return refuse('wrong-election', 'the ballot was made for another election')
+  const place = roll && voterOf(roll, ballot)
+  if (place === undefined)
+    return refuse('unknown-credential', `the credential ${toHex(ballot.credential)} is not on the roll`)
+  if (isStruckOff(election, place))
+    return refuse('struck-off', `the voter ${toHex(ballot.credential)} is struck off: voted on paper`)
+  // The id covers the credential, so only a voter who has voted can have this ballot on the board.
+  if (hasPlace(election.voted, place)) {
+    const id = ballotId(ballot)
+    if (boardPosition(election, id) !== undefined)
+      return refuse('ballot-exists', `the ballot ${tracker(id)} has been on the board before`)
+    const rate = checkBallotRate(hasLimits ? recentBallotsOf(election.recent, place, time) : 0)
+    if (!rate.ok) return rate
+  }
+  return checkRoom(election.ballots.length)
+}
+
+export function checkRoom(ballots: number): Checked {
+  return ballots < MAX_BALLOTS
+    ? ok(undefined)
+    : refuse('board-full', `the board has ${MAX_BALLOTS} ballots and takes no more`)
+}
+
+function checkDecryption(
+  { record, ceremony }: ElectionState,
+  { trustee, factorProof }: TransactionOf<'partialDecryption'>,
+): Checked {
+  const { draft, phase, decryptions, mixing } = record
+  const place = trusteePlace(draft, trustee)
+  if (place === undefined)
+    return refuse('unknown-trustee', `the election has no trustee with the key ${toHex(trustee)}`)
+  if (phase !== 'decrypting')
+    return refuse('wrong-phase', `the election is in phase ${phase}, this belongs to decrypting`)
+  if (mixing !== undefined)
+    return refuse('decryption-invalid', 'decryptions of mixed ballots are published in parts')
+  const owner = ownerOf(draft, ceremony, place)
+  if (owner === undefined)
+    return refuse(
+      'trustee-excluded',
+      `${trusteeName(draft, place)} was left out of the ceremony and has no share`,
+    )
+  if (decryptions.some((given) => given.owner === owner))
+    return refuse('decryption-exists', `${trusteeName(draft, place)} has published its decryption already`)
+  if (record.safeguards !== undefined && factorProof === undefined)
+    return refuse('decryption-invalid', `of ${trusteeName(draft, place)}: ${NO_FACTOR_PROOF}`)
+  return neededOwners(record, ceremony).includes(owner)
+    ? ok(undefined)
+    : refuse(
+        'decryption-exists',
+        `${draft.trusteeThreshold} partial decryptions are there; no more are needed`,
+      )
+}

@@ -1,0 +1,74 @@
+/**
+ * A transaction with its bytes and its id. A ballot's id is the hash of its JSON. Writing that JSON takes longer than all other work on a
+ * ballot except verifying its proofs. So a node decodes each transaction once, when it arrives, and passes the result on to pool, blocks
+ * and storage.
+ */
+import { ok, type Refusal, type Result, toHex } from '../../base/index.ts'
+import { type AnyElection, ballotIdOf, EncodedBallot } from '../../election/index.ts'
+import type { Transaction } from './transaction.ts'
+import {
+  BALLOT_AT,
+  decodeTransaction,
+  encodedBallot,
+  encodeTransaction,
+  isEncodedBallot,
+  transactionId,
+} from './transaction-ssz.ts'
+
+export interface Decoded {
+  readonly transaction: Transaction
+  readonly bytes: Uint8Array
+  /** `transactionId`, 32 bytes. */
+  readonly hash: Uint8Array
+  readonly id: string
+  /** What came with a ballot to speed up its verification (docs/accelerators.md). It is not part of the transaction. */
+  readonly accelerator?: Uint8Array | undefined
+}
+
+/** Finds an election by uuid. Ballot ids of a known election take less time to compute. */
+export type FindBelenios = (uuid: string) => AnyElection | undefined
+const FINDS_NONE: FindBelenios = () => undefined
+
+/** Decodes a transaction, which has only one valid encoding. Keeps the bytes without a copy, so they must not change. Never throws. */
+export function decodeWithId(
+  bytes: Uint8Array,
+  electionBy?: FindBelenios,
+): Result<Decoded, Refusal<'malformed'>> {
+  const transaction = decodeTransaction(bytes)
+  return transaction.ok ? ok(carried(transaction.value, bytes, electionBy)) : transaction
+}
+
+/** Like `decodeTransaction`, but the ballot of a known election stays in its bytes (`EncodedBallot`). */
+export function decodeSparing(
+  bytes: Uint8Array,
+  electionBy: FindBelenios,
+): Result<Transaction, Refusal<'malformed'>> {
+  const ballot = isEncodedBallot(bytes) ? EncodedBallot.read(bytes, BALLOT_AT, electionBy) : undefined
+  return ballot === undefined ? decodeTransaction(bytes) : ok({ kind: 'ballot', ballot })
+}
+
+/** {@link decodeWithId} by {@link decodeSparing}. */
+export function decodeSparingWithId(
+  bytes: Uint8Array,
+  electionBy: FindBelenios = FINDS_NONE,
+): Result<Decoded, Refusal<'malformed'>> {
+  const transaction = decodeSparing(bytes, electionBy)
+  return transaction.ok ? ok(carried(transaction.value, bytes)) : transaction
+}
+
+export function identified(transaction: Transaction): Decoded {
+  return carried(transaction, encodeTransaction(transaction))
+}
+
+export function carried(
+  transaction: Transaction,
+  bytes: Uint8Array,
+  electionBy: FindBelenios = FINDS_NONE,
+): Decoded {
+  const election = transaction.kind === 'ballot' ? electionBy(transaction.ballot.uuid) : undefined
+  const hash =
+    transaction.kind === 'ballot' && election !== undefined
+      ? ballotIdOf(election, transaction.ballot, encodedBallot(bytes))
+      : transactionId(transaction)
+  return { transaction, bytes, hash, id: toHex(hash) }
+}

@@ -1,0 +1,33 @@
+/** Signs transactions, and determines and verifies their authors. */
+import { assert, equalBytes, ok, refuse } from '../../base/index.ts'
+import { publicKeyOf, sign, verifySignature } from '../../crypto/index.ts'
+import type { Checked, Transaction } from './transaction.ts'
+import {
+  type AuthoredTransaction,
+  signingBytes,
+  type Unsigned,
+  type UnsignedTransaction,
+} from './transaction-ssz.ts'
+
+/** Signs a transaction's canonical form: domain tag, network id, kind, body (T15). `privateKey` must belong to the author. */
+export function signTransaction(
+  networkId: Uint8Array,
+  body: Unsigned<Transaction>,
+  privateKey: Uint8Array,
+): Transaction {
+  assert(equalBytes(publicKeyOf(privateKey), authorOf(body)), "a transaction is signed with its author's key")
+  return { ...body, signature: sign(signingBytes(networkId, body), privateKey) }
+}
+
+export function authorOf(body: UnsignedTransaction): Uint8Array {
+  if ('registrar' in body) return body.registrar
+  if ('trustee' in body) return body.trustee
+  return 'validator' in body ? body.validator : body.administrator
+}
+
+export function verifyAuthor(networkId: Uint8Array, transaction: AuthoredTransaction): Checked {
+  const bytes = signingBytes(networkId, transaction)
+  return verifySignature(bytes, transaction.signature, authorOf(transaction))
+    ? ok(undefined)
+    : refuse('bad-signature', 'not the signature of its author for this network and these contents')
+}

@@ -1,0 +1,94 @@
+/**
+ * Steps, by which the ledger takes a signed transaction once, and only in the situation for which it was signed.
+ *
+ * Most transactions cannot be sent again, because the state keeps what they did. But the ledger drops a replaced roll
+ * with its signatures, the parts of a shuffle that came too late, and the motions of an earlier validator set. So from
+ * protocol version 4 on these transactions name a step, and the step has moved on by the time that they are dropped.
+ *
+ *  S1  A publication (a roll, a shuffle, a decryption) takes its author's next step. All its pieces name that step.
+ *  S2  A trustee's step also moves on when its turn ends, so that a shuffle that came too late never counts as false.
+ *  S3  A registrar's signature under a roll names that registrar's signature step. This step moves on with each of its
+ *      signatures, and when it replaces its own roll. A new signature withdraws the registrar's earlier one.
+ *  S4  A motion names the number of amendments in force. An approval names the motion's id, which covers that number.
+ *
+ * Each party has its own steps in an election, so no party can make the transactions of another one stale at will.
+ * Step 0 is left out of a transaction, which then has the bytes of the older versions.
+ */
+import { equalBytes, ok, refuse } from '../../base/index.ts'
+import { withSafeguards } from '../elections/safeguards.ts'
+import { trusteePlace } from '../elections/trustees.ts'
+import { numberOf } from '../paper/paper.ts'
+import type { ElectionState } from '../state/election-state.ts'
+import type { ElectionRecord, RollProgress } from '../types.ts'
+import type { Checked, TransactionOf } from './transaction.ts'
+import type { Unsigned } from './transaction-ssz.ts'
+
+/** A transaction of an election that names a step. */
+export type Stepped = Unsigned<TransactionOf<'rollChunk' | 'rollSignature' | 'mixingPart'>>
+
+/** The fields of a record from which its steps follow. */
+interface Standing extends Pick<ElectionRecord, 'draft' | 'safeguards'> {
+  readonly rolls: readonly Pick<RollProgress, 'registrar' | 'hash'>[]
+}
+
+/** Returns the step that the ledger expects of a transaction now; 0 in an election without safeguards. */
+export function stepOf({ draft, safeguards, rolls }: Standing, body: Stepped): number {
+  if (safeguards === undefined) return 0
+  if (body.kind === 'mixingPart') {
+    const next = safeguards.mixingSteps[trusteePlace(draft, body.trustee) ?? -1] ?? 0
+    return body.index > 0 ? Math.max(0, next - 1) : next
+  }
+  const number = numberOf(draft, body.registrar)
+  if (body.kind === 'rollSignature') return safeguards.signatureSteps[number] ?? 0
+  const next = safeguards.rollSteps[number] ?? 0
+  const isContinued = rolls.some(
+    ({ registrar, hash }) => equalBytes(registrar, body.registrar) && equalBytes(hash, body.rollHash),
+  )
+  return isContinued ? next - 1 : next
+}
+
+/** Adds the step that the ledger expects to a transaction, before it is signed. `record` should be the newest one. */
+export function withStep<T extends Stepped>(record: ElectionRecord, body: T): T {
+  return atStep(body, stepOf(record, body))
+}
+
+/** Sets the step of a transaction. Step 0 is left out. */
+export function atStep<T extends Stepped | Unsigned<TransactionOf<'motion'>>>(body: T, step: number): T {
+  const { step: _, ...rest } = body
+  return (step === 0 ? rest : { ...rest, step }) as T
+}
+
+/** Checks that a transaction names the step that the ledger expects. */
+export function checkStep({ step = 0 }: { readonly step?: number }, expected: number): Checked {
+  return step === expected
+    ? ok(undefined)
+    : refuse('wrong-step', `signed for step ${step}, but its author is at step ${expected}; sign it again`)
+}
+
+/** Moves steps on when a registrar begins a roll [S1] [S3]. */
+export function afterRollBegun(
+  election: ElectionState,
+  registrar: Uint8Array,
+  isReplacing: boolean,
+): ElectionState {
+  const number = numberOf(election.record.draft, registrar)
+  const begun = withSafeguards(election, ({ rollSteps }) => ({ rollSteps: movedOn(rollSteps, number) }))
+  return isReplacing ? afterSignatureStep(begun, registrar) : begun
+}
+
+/** Moves on a registrar's signature step, so that no earlier signature of it can still arrive [S3]. */
+export function afterSignatureStep(election: ElectionState, registrar: Uint8Array): ElectionState {
+  const number = numberOf(election.record.draft, registrar)
+  return withSafeguards(election, ({ signatureSteps }) => ({
+    signatureSteps: movedOn(signatureSteps, number),
+  }))
+}
+
+/** Moves on the step of the trustee at this place, when it begins a publication [S1] or misses its turn [S2]. */
+export function afterMixingStep(election: ElectionState, place: number): ElectionState {
+  return withSafeguards(election, ({ mixingSteps }) => ({ mixingSteps: movedOn(mixingSteps, place) }))
+}
+
+function movedOn(steps: readonly number[], moved: number): readonly number[] {
+  return steps.map((step, place) => (place === moved ? step + 1 : step))
+}

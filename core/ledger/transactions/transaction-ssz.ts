@@ -1,0 +1,248 @@
+/**
+ * The bytes of transactions.
+ *
+ * On the wire and in blocks, a transaction begins with one byte for its kind. After it, a ballot has its
+ * compact form and evidence has its SSZ. All others have a signature of 64 bytes and the SSZ of the body. The
+ * signed form is different: domain tag, network id, kind, SSZ of the body (T15). docs/protocol.md describes
+ * both forms, and test vectors pin them.
+ *
+ * Protocol version 4 adds fields to five kinds. A transaction that has such a field is in its *longer form*,
+ * which has a first byte of its own. Without one it keeps the bytes of the older versions.
+ */
+import { assert, concat, ok, refuse, utf8 } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import { SIGNATURE_BYTES, sha256 } from '../../crypto/index.ts'
+import { ballotId, decodeAnyBallot, encodeAnyBallot, type RollEntry } from '../../election/index.ts'
+import { decodeEquivocation, encodeEquivocation } from '../governance/evidence-ssz.ts'
+import { MEASURE } from '../governance/measure.ts'
+import * as limits from '../limits.ts'
+import { DRAFT, FACTOR_PROOF, PAPER_TOTALS } from '../state/record.ts'
+import type { Transaction, TransactionKind, TransactionOf } from './transaction.ts'
+
+export type Unsigned<T> = T extends { signature: Uint8Array } ? Omit<T, 'signature'> : never
+/**
+ * Any transaction with its author's signature. A ballot has the voter's Belenios signature instead, and
+ * evidence has no author.
+ */
+export type AuthoredTransaction = Extract<Transaction, { readonly signature: Uint8Array }>
+export type UnsignedTransaction = Unsigned<Transaction>
+
+const SIGNING_DOMAIN = utf8('psephos/transaction/1')
+const ID_DOMAIN = utf8('psephos/transaction-id/1')
+
+/** The order determines the first byte of a transaction. A number is never reused for another kind. */
+const KINDS: readonly TransactionKind[] = [
+  'draft',
+  'trusteeKey',
+  'rollChunk',
+  'rollSignature',
+  'ballot',
+  'partialDecryption',
+  'ceremonyCertificate',
+  'ceremonyCommitment',
+  'ceremonyDealing',
+  'ceremonyKey',
+  'ceremonyComplaint',
+  'evidence',
+  'motion',
+  'approval',
+  'acceptance',
+  'rollStrike',
+  'paperTotals',
+  'mixingPart',
+  'ticketStrike',
+  'ticketShuffle',
+  'ticketDecryption',
+]
+/** The kinds that have a longer form. Their numbers follow those of KINDS. */
+const LONGER_KINDS = ['rollChunk', 'rollSignature', 'motion', 'mixingPart', 'partialDecryption'] as const
+type LongerKind = (typeof LONGER_KINDS)[number]
+/** Numbers of kinds start at 1, so that a buffer of zeros is not a transaction. */
+const FIRST_KIND = 1
+
+type Body<K extends TransactionKind> = Omit<TransactionOf<K>, 'kind' | 'signature'>
+const bodyOf = <T extends object>(fields: ssz.Fields<NoInfer<T>>): ssz.Codec<T> =>
+  ssz.codecOf(ssz.container<T>(fields), limits.MAX_TRANSACTION_BYTES - 1 - SIGNATURE_BYTES)
+
+const UUID = ssz.textUpTo(limits.MAX_UUID_LENGTH)
+/**
+ * The first fields of each transaction of a registrar, of the work on a batch of tickets, and of each step of
+ * a ceremony.
+ */
+const OFFICE = { uuid: UUID, registrar: ssz.BYTES32 }
+const BATCH = { uuid: UUID, trustee: ssz.BYTES32, batch: ssz.UINT32, step: ssz.UINT16 }
+const ACT = { uuid: UUID, trustee: ssz.BYTES32, attempt: ssz.UINT16 }
+
+const ROLL_CHUNK = {
+  ...OFFICE,
+  rollHash: ssz.BYTES32,
+  isWeighted: ssz.BOOLEAN,
+  index: ssz.UINT16,
+  count: ssz.UINT16,
+  entries: ssz.listOf(
+    ssz.container<RollEntry>({ credential: ssz.BYTES32, weight: ssz.BIG_UINT64 }),
+    limits.CHUNK_ENTRIES,
+  ),
+}
+const ROLL_SIGNATURE = { ...OFFICE, rollHash: ssz.BYTES32 }
+const MOTION = { validator: ssz.BYTES32, decisions: ssz.UINT32, measure: MEASURE }
+const MIXING_PART = {
+  uuid: UUID,
+  trustee: ssz.BYTES32,
+  hash: ssz.BYTES32,
+  index: ssz.UINT16,
+  content: ssz.bytesUpTo(limits.MAX_MIXING_PART_BYTES),
+}
+const PARTIAL_DECRYPTION = {
+  uuid: UUID,
+  trustee: ssz.BYTES32,
+  decryption: ssz.bytesUpTo(limits.MAX_DECRYPTION_BYTES),
+}
+
+/** A step of 0 is absent from a transaction. */
+const STEP: ssz.Schema<number | undefined> = ssz.converted<number | undefined, number>(
+  ssz.UINT32,
+  (step) => step ?? 0,
+  (step) => (step === 0 ? undefined : step),
+)
+
+const LONGER_BODIES: { readonly [K in LongerKind]: ssz.Codec<Body<K>> } = {
+  rollChunk: bodyOf({ ...ROLL_CHUNK, step: STEP }),
+  rollSignature: bodyOf({ ...ROLL_SIGNATURE, step: STEP }),
+  motion: bodyOf({ ...MOTION, step: STEP }),
+  mixingPart: bodyOf({ ...MIXING_PART, step: STEP, factorProof: ssz.optional(FACTOR_PROOF) }),
+  partialDecryption: bodyOf({
+    ...PARTIAL_DECRYPTION,
+    factorProof: FACTOR_PROOF as ssz.Schema<Uint8Array | undefined>,
+  }),
+}
+
+type ShortBody<K extends TransactionKind> = K extends LongerKind
+  ? Omit<Body<K>, 'step' | 'factorProof'>
+  : Body<K>
+
+const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.Codec<ShortBody<K>> } = {
+  draft: bodyOf({ draft: DRAFT, administrator: ssz.BYTES32 }),
+  rollChunk: bodyOf(ROLL_CHUNK),
+  rollSignature: bodyOf(ROLL_SIGNATURE),
+  rollStrike: bodyOf({ ...OFFICE, credentials: ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES) }),
+  ticketStrike: bodyOf({ ...OFFICE, tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS) }),
+  ticketShuffle: bodyOf({
+    ...BATCH,
+    tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
+    shuffle: ssz.bytesUpTo(limits.MAX_TICKET_SHUFFLE_BYTES),
+  }),
+  ticketDecryption: bodyOf({
+    ...BATCH,
+    decryption: ssz.bytesUpTo(limits.MAX_TICKET_DECRYPTION_BYTES),
+    credentials: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
+  }),
+  paperTotals: bodyOf({ ...OFFICE, number: ssz.UINT32, totals: PAPER_TOTALS }),
+  partialDecryption: bodyOf(PARTIAL_DECRYPTION),
+  mixingPart: bodyOf(MIXING_PART),
+  trusteeKey: bodyOf({ ...ACT, key: ssz.bytesUpTo(limits.MAX_TRUSTEE_KEY_BYTES) }),
+  ceremonyCertificate: bodyOf({ ...ACT, certificate: ssz.fixedBytes(limits.CERTIFICATE_BYTES) }),
+  ceremonyCommitment: bodyOf({ ...ACT, commitment: ssz.BYTES32 }),
+  ceremonyDealing: bodyOf({
+    ...ACT,
+    polynomial: ssz.bytesUpTo(limits.MAX_POLYNOMIAL_BYTES),
+    shares: ssz.listOf(ssz.bytesUpTo(limits.MAX_SHARE_BYTES), limits.MAX_TRUSTEES),
+  }),
+  ceremonyKey: bodyOf({ ...ACT, key: ssz.fixedBytes(limits.MEMBER_KEY_BYTES) }),
+  ceremonyComplaint: bodyOf({
+    ...ACT,
+    dealer: ssz.UINT16,
+    share: ssz.bytesUpTo(limits.MAX_SHARE_BYTES),
+    branch: ssz.vectorOf(ssz.BYTES32, limits.TRUSTEES_DEPTH + 1),
+    complaint: ssz.fixedBytes(limits.COMPLAINT_BYTES),
+  }),
+  motion: bodyOf(MOTION),
+  approval: bodyOf({ validator: ssz.BYTES32, motion: ssz.BYTES32 }),
+  acceptance: bodyOf({ validator: ssz.BYTES32, decided: ssz.UINT64 }),
+}
+
+function hasLongerForm(kind: TransactionKind): kind is LongerKind {
+  return LONGER_KINDS.some((longer) => longer === kind)
+}
+
+/** Whether a transaction has a field that protocol version 4 added. */
+export function isInLongerForm(body: Transaction | UnsignedTransaction): boolean {
+  if (!hasLongerForm(body.kind)) return false
+  const { step = 0, factorProof } = body as { readonly step?: number; readonly factorProof?: Uint8Array }
+  return step > 0 || factorProof !== undefined
+}
+
+/** Returns the first byte of a transaction and the SSZ of its body. */
+function encodeBody(body: UnsignedTransaction): readonly [Uint8Array, Uint8Array] {
+  const { kind } = body
+  if (!hasLongerForm(kind) || !isInLongerForm(body))
+    return [kindByte(kind), BODIES[kind].encode(body as never)]
+  const number = FIRST_KIND + KINDS.length + LONGER_KINDS.indexOf(kind)
+  return [Uint8Array.of(number), LONGER_BODIES[kind].encode(body as never)]
+}
+
+function kindByte(kind: TransactionKind): Uint8Array {
+  return Uint8Array.of(KINDS.indexOf(kind) + FIRST_KIND)
+}
+
+export function signingBytes(networkId: Uint8Array, body: UnsignedTransaction): Uint8Array {
+  assert(networkId.length === 32, 'a network id has 32 bytes')
+  return concat(SIGNING_DOMAIN, networkId, ...encodeBody(body))
+}
+
+export function encodeTransaction(transaction: Transaction): Uint8Array {
+  if (transaction.kind === 'ballot') return concat(kindByte('ballot'), encodeAnyBallot(transaction.ballot))
+  if (transaction.kind === 'evidence') return concat(kindByte('evidence'), encodeEquivocation(transaction))
+  assert(transaction.signature.length === SIGNATURE_BYTES, 'a signature has 64 bytes')
+  const [kind, body] = encodeBody(transaction)
+  return concat(kind, transaction.signature, body)
+}
+
+export function isEncodedBallot(transaction: Uint8Array): boolean {
+  return KINDS[(transaction[0] ?? 0) - FIRST_KIND] === 'ballot'
+}
+
+/** Where a ballot's compact form begins in its transaction: after the kind. */
+export const BALLOT_AT = 1
+
+/** The ballot's compact form within the bytes of its transaction, without a copy. */
+export function encodedBallot(transaction: Uint8Array): Uint8Array {
+  return transaction.subarray(BALLOT_AT)
+}
+
+export const decodeTransaction: ssz.Decode<Transaction> = (bytes) => {
+  if (bytes.length > limits.MAX_TRANSACTION_BYTES)
+    return refuse('malformed', `${bytes.length} bytes, at most ${limits.MAX_TRANSACTION_BYTES}`)
+  const number = (bytes[0] ?? 0) - FIRST_KIND
+  const longer = LONGER_KINDS[number - KINDS.length]
+  const kind = longer ?? KINDS[number]
+  if (kind === undefined) return refuse('malformed', `no kind of transaction is numbered ${bytes[0] ?? 'so'}`)
+  if (kind === 'ballot') {
+    if (bytes.length > 1 + limits.MAX_BALLOT_BYTES)
+      return refuse('malformed', `a ballot of more than ${limits.MAX_BALLOT_BYTES} bytes`)
+    const ballot = decodeAnyBallot(encodedBallot(bytes))
+    return ballot.ok ? ok({ kind, ballot: ballot.value }) : refuse('malformed', ballot.error.detail)
+  }
+  if (kind === 'evidence') {
+    const equivocation = decodeEquivocation(bytes.slice(1))
+    return equivocation.ok ? ok({ kind, ...equivocation.value }) : equivocation
+  }
+  if (bytes.length < 1 + SIGNATURE_BYTES) return refuse('malformed', 'too short for a signature')
+  const body = (longer === undefined ? BODIES[kind] : LONGER_BODIES[longer]).decode(
+    bytes.slice(1 + SIGNATURE_BYTES),
+  )
+  if (!body.ok) return body
+  const transaction = { kind, ...body.value, signature: bytes.slice(1, 1 + SIGNATURE_BYTES) } as Transaction
+  return longer === undefined || isInLongerForm(transaction)
+    ? ok(transaction)
+    : refuse('malformed', 'the longer form of a transaction that does not need it')
+}
+
+/**
+ * The 32-byte id of a transaction: for a ballot its Belenios id, otherwise SHA-256 of a domain tag and the
+ * encoded transaction.
+ */
+export function transactionId(transaction: Transaction): Uint8Array {
+  if (transaction.kind === 'ballot') return ballotId(transaction.ballot)
+  return sha256(concat(ID_DOMAIN, encodeTransaction(transaction)))
+}

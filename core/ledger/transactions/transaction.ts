@@ -1,0 +1,223 @@
+/** Transactions, which together with time make all changes to the replicated state, and the codes of their rejections. */
+import type { Refusal, Result } from '../../base/index.ts'
+import type { AnyBallot, RollEntry } from '../../election/index.ts'
+import type { Equivocation } from '../governance/evidence-ssz.ts'
+import type { Measure } from '../governance/measure.ts'
+import type { ElectionDraft, PaperTotals } from '../types.ts'
+
+export type Transaction =
+  | {
+      readonly kind: 'draft'
+      readonly draft: ElectionDraft
+      readonly administrator: Uint8Array
+      readonly signature: Uint8Array
+    }
+  /** The Belenios `Single` key of a mandatory trustee. It is revealed in the step in which the other trustees deal. */
+  | (CeremonyAct & {
+      readonly kind: 'trusteeKey'
+      /** From `encodeTrusteeKey`. */
+      readonly key: Uint8Array
+    })
+  | (RegistrarAct &
+      InStep & {
+        readonly kind: 'rollChunk'
+        /** SHA-256 of the whole roll's `publicCredentialsJson`: the Belenios credentials hash. */
+        readonly rollHash: Uint8Array
+        readonly isWeighted: boolean
+        /** This chunk's place, 0..count-1. */
+        readonly index: number
+        readonly count: number
+        /** Strictly ascending in the order of the Belenios list (`compareCredentials`), within and across chunks. */
+        readonly entries: readonly RollEntry[]
+      })
+  | (RegistrarAct & InStep & { readonly kind: 'rollSignature'; readonly rollHash: Uint8Array })
+  /** A registrar strikes off voters who voted on paper; see paper.ts. */
+  | (RegistrarAct & {
+      readonly kind: 'rollStrike'
+      /** Credentials on the roll, strictly ascending in its order. */
+      readonly credentials: readonly Uint8Array[]
+    })
+  /** A registrar strikes off voters by their tickets, because nobody knows their credentials; see tickets.ts. */
+  | (RegistrarAct & {
+      readonly kind: 'ticketStrike'
+      /** Credentials on the rolls of the election's exchanges, strictly ascending in the order of a roll. */
+      readonly tickets: readonly Uint8Array[]
+    })
+  /** A trustee shuffles the ciphertexts of a batch of tickets; see ticket-batches.ts. */
+  | (BatchAct & {
+      readonly kind: 'ticketShuffle'
+      /** The tickets of the batch, in its order, with the first shuffle; then none. So the chain alone shows what was opened. */
+      readonly tickets: readonly Uint8Array[]
+      /** From `encodeShuffle`. */
+      readonly shuffle: Uint8Array
+    })
+  | (BatchAct & {
+      readonly kind: 'ticketDecryption'
+      /** From `encodeLongDecryption`. */
+      readonly decryption: Uint8Array
+      /** The credentials that come out, in the order of a roll. Empty unless this decryption completes the batch. */
+      readonly credentials: readonly Uint8Array[]
+    })
+  | (RegistrarAct & {
+      readonly kind: 'paperTotals'
+      /** From 1; higher than the number of this registrar's last statement. */
+      readonly number: number
+      readonly totals: PaperTotals
+    })
+  /** Has no signature of its own: the Belenios ballot has one, which covers the election's hash. */
+  | { readonly kind: 'ballot'; readonly ballot: AnyBallot }
+  | {
+      readonly kind: 'partialDecryption'
+      readonly uuid: string
+      readonly trustee: Uint8Array
+      /** From `encodePartialDecryption`. */
+      readonly decryption: Uint8Array
+      /** From `proveFactors`. Required from protocol version 4 on, and unknown before. */
+      readonly factorProof?: Uint8Array
+      readonly signature: Uint8Array
+    }
+  /** A part of a trustee's shuffle or decryption in an election with rankings or grades; see mixing.ts. Parts come in order. */
+  | (InStep & {
+      readonly kind: 'mixingPart'
+      readonly uuid: string
+      readonly trustee: Uint8Array
+      /** SHA-256 of the whole. */
+      readonly hash: Uint8Array
+      /** This part's place, from 0. */
+      readonly index: number
+      readonly content: Uint8Array
+      /** From `proveFactors`. From protocol version 4 on the last part of a decryption has it, and no other part. */
+      readonly factorProof?: Uint8Array
+      readonly signature: Uint8Array
+    })
+  /** Steps of one attempt at the key ceremony (Belenios specification 4.6); see ceremony.ts. */
+  | (CeremonyAct & {
+      readonly kind: 'ceremonyCertificate'
+      /** From `encodeTrusteeCertificate`. */
+      readonly certificate: Uint8Array
+    })
+  | (CeremonyAct & {
+      readonly kind: 'ceremonyCommitment'
+      /** From `commitmentTo`, for the points that the author will reveal: a dealer's coefficients, or a mandatory trustee's key. */
+      readonly commitment: Uint8Array
+    })
+  | (CeremonyAct & {
+      readonly kind: 'ceremonyDealing'
+      /** From `encodePublicPolynomial`. */
+      readonly polynomial: Uint8Array
+      /** From `encodeShare`: one for each member in their order, including the dealer. */
+      readonly shares: readonly Uint8Array[]
+    })
+  | (CeremonyAct & {
+      readonly kind: 'ceremonyKey'
+      /** From `encodeMemberKey`. */
+      readonly key: Uint8Array
+    })
+  /** Accuses a dealer of a bad share and proves what the author received. The ledger decides who is at fault. */
+  | (CeremonyAct & {
+      readonly kind: 'ceremonyComplaint'
+      /** The place of the accused. */
+      readonly dealer: number
+      /** The share as the dealer published it, and its branch to the dealing's `sharesRoot`. */
+      readonly share: Uint8Array
+      readonly branch: readonly Uint8Array[]
+      /** From `encodeComplaint`. */
+      readonly complaint: Uint8Array
+    })
+  /** Proof that a validator signed two statements for one slot; see evidence.ts. It needs no author, because the accused signed both statements. */
+  | (Equivocation & { readonly kind: 'evidence' })
+  /** A validator makes a motion for a measure and thereby approves it; see governance.ts. */
+  | (ValidatorAct &
+      InStep & {
+        readonly kind: 'motion'
+        /** Number of decisions before the one that the motion is for. */
+        readonly decisions: number
+        readonly measure: Measure
+      })
+  /** `motion` is the id of the motion's transaction. */
+  | (ValidatorAct & { readonly kind: 'approval'; readonly motion: Uint8Array })
+  /** A validator accepts the seat that a measure gives it, decided at this height; see acceptance.ts. */
+  | (ValidatorAct & { readonly kind: 'acceptance'; readonly decided: number })
+
+interface InStep {
+  /** The step for which the transaction was signed, from protocol version 4 on (steps.ts). Absent for step 0. */
+  readonly step?: number
+}
+interface RegistrarAct {
+  readonly uuid: string
+  readonly registrar: Uint8Array
+  readonly signature: Uint8Array
+}
+interface BatchAct {
+  readonly uuid: string
+  readonly trustee: Uint8Array
+  /** The number of the batch. */
+  readonly batch: number
+  /** How many shuffles, or decryptions, of the batch came before. */
+  readonly step: number
+  readonly signature: Uint8Array
+}
+interface ValidatorAct {
+  readonly validator: Uint8Array
+  readonly signature: Uint8Array
+}
+export interface CeremonyAct {
+  readonly uuid: string
+  readonly trustee: Uint8Array
+  readonly attempt: number
+  readonly signature: Uint8Array
+}
+export type TransactionKind = Transaction['kind']
+export type TransactionOf<K extends TransactionKind> = Extract<Transaction, { kind: K }>
+
+/** The reasons why the ledger refuses a transaction. The list is complete; docs/protocol.md explains each code. */
+export type RejectionCode =
+  | 'malformed'
+  | 'unknown-election'
+  | 'election-exists'
+  | 'draft-invalid'
+  | 'unknown-administrator'
+  | 'unknown-registrar'
+  | 'unknown-trustee'
+  | 'unknown-validator'
+  | 'bad-signature'
+  | 'wrong-phase'
+  | 'key-invalid'
+  | 'trustee-excluded'
+  | 'wrong-attempt'
+  | 'wrong-step'
+  | 'step-done'
+  | 'ceremony-invalid'
+  | 'roll-invalid'
+  | 'roll-exists'
+  | 'roll-incomplete'
+  | 'already-signed'
+  | 'strike-invalid'
+  | 'already-struck'
+  | 'struck-off'
+  | 'unknown-ticket'
+  | 'too-late'
+  | 'shuffle-invalid'
+  | 'totals-invalid'
+  | 'stale-totals'
+  | 'wrong-election'
+  | 'unknown-credential'
+  | 'ballot-exists'
+  | 'board-full'
+  | 'too-often'
+  | 'ballot-invalid'
+  | 'not-open'
+  | 'decryption-exists'
+  | 'decryption-invalid'
+  | 'already-convicted'
+  | 'convicted'
+  | 'measure-invalid'
+  | 'stale-motion'
+  | 'motion-exists'
+  | 'too-many-motions'
+  | 'unknown-motion'
+  | 'already-approved'
+  | 'wrong-version'
+export type Rejection = Refusal<RejectionCode>
+/** The outcome of a check: nothing, or the reason why the ledger refuses the transaction. */
+export type Checked = Result<void, Rejection>

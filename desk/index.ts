@@ -1,3 +1,0 @@
-/** The clerk's desk: pages on the clerk's own machine that lead through an election. */
-export { doorOf } from './folder/door.ts'
-export { type DeskOptions, defaultFolder, type RunningDesk, startDesk } from './server.ts'

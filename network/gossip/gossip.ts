@@ -1,0 +1,318 @@
+/**
+ * Gossip over gossipsub 1.2 with anonymous messages. The content carries its own signatures, and a libp2p signature at every hop would
+ * reduce the throughput to an eighth. The id of a message is the hash of its topic and content.
+ *
+ * Validation is asynchronous: a message is forwarded when its subscriber accepts it. Subscribers must ignore messages that they already
+ * know, because gossipsub recognises a repeated message only for SEEN_MS.
+ */
+import {
+  type GossipSub,
+  type GossipsubMessage,
+  type GossipsubOpts,
+  gossipsub,
+  TopicValidatorResult,
+} from '@chainsafe/libp2p-gossipsub'
+import { fromHex, sha256HexOf, toHex, utf8 } from '../../core/base/index.ts'
+import { createDeadline } from '../deadline.ts'
+import * as limits from '../limits.ts'
+import { topicName } from '../names.ts'
+import { meterFrames, type Reading } from '../patches/gossip-frames.ts'
+import { type Opening, separateOpenings } from '../patches/gossip-openings.ts'
+import { capMessageTables, forgetLeavers, type Tables } from '../patches/gossip-tables.ts'
+import { hearKeptCopies, type Receiving } from '../patches/kept-copies.ts'
+import { type Sending, sendVotesFirst } from '../patches/votes-first.ts'
+import { TOPIC_LIMITS } from '../protocols.ts'
+import { shareThread } from '../thread.ts'
+import {
+  type GossipHandler,
+  type IsKept,
+  NetworkError,
+  type PeerName,
+  type TakeTurn,
+  type Topic,
+  type Verdict,
+} from '../types.ts'
+import { createVerdictQueue } from './verdict-queue.ts'
+
+/** The id of a message: a hash of topic and content, so that no two messages share an id. */
+export function messageId(topic: string, payload: Uint8Array): Uint8Array {
+  // The zero byte marks the end of the topic's name, which contains none.
+  return fromHex(sha256HexOf([utf8(`${topic}\0`), payload]))!
+}
+
+const ID_BYTES = 32
+
+/** Returns the key of an id in gossipsub's tables. A peer can name ids of megabytes, which take seconds to encode. */
+function idText(id: Uint8Array): string {
+  return id.length === ID_BYTES ? toHex(id) : ''
+}
+
+/** The ids of large messages, which are needed again for each peer that they may be forwarded to. */
+const knownIds = new WeakMap<Uint8Array, { readonly topic: string; readonly id: Uint8Array }>()
+
+function rememberedId(topic: string, payload: Uint8Array): Uint8Array {
+  const known = knownIds.get(payload)
+  if (known?.topic === topic) return known.id
+  const id = messageId(topic, payload)
+  if (payload.length >= limits.ANNOUNCED_BYTES) knownIds.set(payload, { topic, id })
+  return id
+}
+
+/** A received message is a view into a buffer of the connection. It is copied unless it nearly fills that buffer, because it would keep all of it in memory. */
+function ownBytes(message: Uint8Array): Uint8Array {
+  const { buffer, byteOffset, length } = message
+  return buffer.byteLength > 1.25 * length
+    ? new Uint8Array(message)
+    : new Uint8Array(buffer, byteOffset, length)
+}
+
+/** Gives each received message its own bytes. Gossipsub keeps it for seconds, and would keep its whole frame. */
+function detachMessages(pubsub: Receiving): void {
+  const validate = pubsub.validateReceivedMessage.bind(pubsub)
+  pubsub.validateReceivedMessage = (peer, message) => {
+    if (message.data !== undefined) message.data = ownBytes(message.data)
+    return validate(peer, message)
+  }
+}
+
+const TOPICS: readonly Topic[] = ['transactions', 'consensus', 'blocks']
+const RESULTS: Readonly<Record<Verdict, TopicValidatorResult>> = {
+  accept: TopicValidatorResult.Accept,
+  ignore: TopicValidatorResult.Ignore,
+  reject: TopicValidatorResult.Reject,
+}
+
+/**
+ * The scores inside gossipsub. Three things lower the score of a peer:
+ * - invalid messages (P4): the penalty is squared, so three of them within a few seconds silence a peer;
+ * - the points in our own score book (P5);
+ * - asking too early for a place in a mesh, or not sending promised messages (P7). A validator that restarts has forgotten its back-offs and
+ *   asks once for each topic, so that many requests are free.
+ *
+ * Mesh delivery rates (P3) do not count, because quiet topics are normal. Shared addresses (P6) do not count, because a whole network may be
+ * behind one address. P6 would not protect a mesh anyway: a dozen peers fill it, and honest neighbours behind one address need a higher limit.
+ */
+function scoreParams(
+  topics: readonly string[],
+  pointsOf: (peer: PeerName) => number,
+): Partial<GossipsubOpts['scoreParams']> {
+  const topic = {
+    topicWeight: 1,
+    timeInMeshWeight: 0.01,
+    timeInMeshQuantum: 1000,
+    timeInMeshCap: 100,
+    firstMessageDeliveriesWeight: 0.1,
+    firstMessageDeliveriesDecay: 0.9,
+    firstMessageDeliveriesCap: 100,
+    meshMessageDeliveriesWeight: 0,
+    meshFailurePenaltyWeight: 0,
+    invalidMessageDeliveriesWeight: -10,
+    invalidMessageDeliveriesDecay: 0.9,
+  }
+  return {
+    topics: Object.fromEntries(topics.map((name) => [name, topic as never])),
+    appSpecificScore: (peer) => -pointsOf(peer),
+    appSpecificWeight: 1,
+    IPColocationFactorWeight: 0,
+    behaviourPenaltyThreshold: topics.length,
+    retainScore: 600_000,
+  }
+}
+
+function gossipOptions(
+  networkId: Uint8Array,
+  bootstrapPeers: number,
+  pointsOf: (peer: PeerName) => number,
+): Partial<GossipsubOpts> {
+  const topics = TOPICS.map((topic) => topicName(networkId, topic))
+  return {
+    globalSignaturePolicy: 'StrictNoSign',
+    msgIdFn: ({ topic, data }) => rememberedId(topic, data),
+    msgIdToStrFn: idText,
+    allowedTopics: topics,
+    asyncValidation: true,
+    fallbackToFloodsub: false,
+    floodPublish: bootstrapPeers <= limits.FLOOD_PUBLISH_PEERS,
+    batchPublish: true,
+    allowPublishToZeroTopicPeers: true,
+    ignoreDuplicatePublishError: true,
+    // With these tags, libp2p would close a kept peer's connection before that of a stranger in our meshes.
+    tagMeshPeers: false,
+    doPX: false,
+    // `doPX` only stops us from sending addresses. Without this, a peer with a good score could make us dial any.
+    scoreThresholds: { acceptPXThreshold: Number.POSITIVE_INFINITY } as GossipsubOpts['scoreThresholds'],
+    D: limits.MESH_PEERS,
+    Dlo: limits.MESH_PEERS - 2,
+    Dhi: limits.MESH_PEERS + 4,
+    Dscore: 4,
+    Dout: 2,
+    Dlazy: limits.MESH_PEERS,
+    seenTTL: limits.SEEN_MS,
+    pruneBackoff: limits.PRUNE_BACKOFF_MS,
+    graftFloodThreshold: limits.GRAFT_FLOOD_MS,
+    idontwantMinDataSize: limits.ANNOUNCED_BYTES,
+    maxOutboundBufferSize: limits.MAX_GOSSIP_OUTBOUND_BYTES,
+    maxInboundDataLength: limits.MAX_GOSSIP_FRAME_BYTES,
+    maxInboundStreams: 4,
+    maxOutboundStreams: 4,
+    maxTopicBytesPerPeer: 8192,
+    decodeRpcLimits: {
+      maxSubscriptions: 16,
+      maxMessages: 5000,
+      maxIhaveMessageIDs: 5000,
+      maxIwantMessageIDs: 5000,
+      maxIdontwantMessageIDs: 512,
+      maxControlMessages: 512,
+      maxPeerInfos: 16,
+    },
+    scoreParams: scoreParams(topics, pointsOf) as NonNullable<GossipsubOpts['scoreParams']>,
+  }
+}
+
+/** Members of gossipsub's class that are missing from its published interface. */
+export interface Validating extends Sending, Receiving, Opening, Reading, Tables {
+  reportMessageValidationResult(id: string, from: PeerName, result: TopicValidatorResult): void
+  readonly backoff: Memory
+  readonly components: Sending['components'] & Tables['components']
+  readonly seenCache: Receiving['seenCache'] & Tables['seenCache']
+  readonly score: Tables['score'] & { readonly deliveryRecords: Memory }
+}
+
+interface Memory {
+  clear(): void
+}
+
+/** Clears what gossipsub keeps by the wall clock. If that was set back by an hour, no vote could be sent a second time during this hour. */
+function forget({ seenCache, publishedMessageIds, backoff, score }: Validating): void {
+  for (const memory of [seenCache, publishedMessageIds, backoff, score.deliveryRecords]) memory.clear()
+}
+
+/** The interval between checks of the wall clock, and the smallest step that counts. Time servers correct smaller differences gradually. */
+const LOOK_MS = 1000
+
+/** Calls `callback` each time the wall clock was set back, because gossipsub measures time with it. Returns a function that ends this. */
+function onStepBack(callback: () => void): () => void {
+  const ahead = (): number => Date.now() - performance.now()
+  let before = ahead()
+  const timer = setInterval(() => {
+    const now = ahead()
+    if (now < before - LOOK_MS) callback()
+    before = now
+  }, LOOK_MS)
+  return () => clearInterval(timer)
+}
+
+export interface Gossip {
+  /** The account of the thread's time, which the host also uses for requests and answers. */
+  readonly takeTurn: TakeTurn
+  /** Joins all topics that have a subscriber. After `start`, `subscribe` joins its topic at once. */
+  start(): void
+  subscribe(topic: Topic, handler: GossipHandler): void
+  publish(topic: Topic, payload: Uint8Array): Promise<void>
+  stop(): void
+}
+
+/** The gossipsub service of a node, on which `createGossip` builds. `pointsOf` reads the score book. */
+export function gossipService(
+  networkId: Uint8Array,
+  bootstrapPeers: number,
+  pointsOf: (peer: PeerName) => number,
+): ReturnType<typeof gossipsub> {
+  return gossipsub(gossipOptions(networkId, bootstrapPeers, pointsOf))
+}
+
+/** Gossip for the three topics over a gossipsub service. `onVerdict` and `onOverflow` get the peer that delivered the message. */
+export function createGossip(
+  pubsub: GossipSub & Validating,
+  networkId: Uint8Array,
+  onVerdict: (from: PeerName, topic: Topic, verdict: Verdict) => void,
+  onOverflow: (from: PeerName, topic: Topic) => void,
+  isKept: IsKept = () => false,
+  onBroken: (from: PeerName, reason: string) => void = () => undefined,
+): Gossip {
+  const topicOf = new Map(TOPICS.map((topic) => [topicName(networkId, topic), topic]))
+  const queues = new Map<Topic, ReturnType<typeof createVerdictQueue>>()
+  let isStarted = false
+  let endLooks = (): void => undefined
+  const forwarding = new Set<ReturnType<typeof setTimeout>>()
+
+  separateOpenings(pubsub)
+  forgetLeavers(pubsub)
+  capMessageTables(pubsub)
+  const takeTurn = shareThread(isKept)
+  meterFrames(pubsub, takeTurn, onBroken)
+  detachMessages(pubsub)
+  sendVotesFirst(pubsub, topicName(networkId, 'transactions'))
+  const votes = topicName(networkId, 'consensus')
+
+  const report = (id: string, from: PeerName, verdict: Verdict): void => {
+    if (isStarted) pubsub.reportMessageValidationResult(id, from, RESULTS[verdict])
+  }
+  /** Forwards a batch after its author's other neighbours had time to say that they have it. A small message costs less than the delay. */
+  const forwardLater = (id: string, from: PeerName): void => {
+    const timer = setTimeout(() => {
+      forwarding.delete(timer)
+      report(id, from, 'accept')
+    }, limits.FORWARD_DELAY_MS)
+    forwarding.add(timer)
+  }
+
+  /** Only an accepted copy is reported, because any other report would keep the first one from being forwarded. */
+  const copies = hearKeptCopies(pubsub, votes, isKept, async (id, from, payload) => {
+    const verdict = await queues.get('consensus')?.judge(from, payload)
+    if (verdict === 'accept' && copies.noteAccepted(id)) report(id, from, verdict)
+  })
+
+  const onMessage = (event: CustomEvent<GossipsubMessage>): void => {
+    const { msg, msgId, propagationSource } = event.detail
+    const topic = topicOf.get(msg.topic)
+    const queue = topic && queues.get(topic)
+    if (topic === undefined || queue === undefined) return
+    const from = propagationSource.toString()
+    queue.judge(from, msg.data).then((verdict) => {
+      if (!isStarted) return
+      if (topic === 'consensus' && verdict === 'accept') copies.noteAccepted(msgId)
+      const isBatch = topic === 'transactions' && msg.data.length >= limits.ANNOUNCED_BYTES
+      if (isBatch && verdict === 'accept') forwardLater(msgId, from)
+      else report(msgId, from, verdict)
+      onVerdict(from, topic, verdict)
+    })
+  }
+  return {
+    takeTurn,
+    start: () => {
+      isStarted = true
+      endLooks = onStepBack(() => forget(pubsub))
+      pubsub.addEventListener('gossipsub:message', onMessage)
+      for (const topic of queues.keys()) pubsub.subscribe(topicName(networkId, topic))
+    },
+    subscribe: (topic, handler) => {
+      queues.set(
+        topic,
+        createVerdictQueue(
+          handler,
+          TOPIC_LIMITS[topic],
+          (from) => onOverflow(from, topic),
+          createDeadline,
+          isKept,
+          (from) => takeTurn(from, topic),
+        ),
+      )
+      if (isStarted) pubsub.subscribe(topicName(networkId, topic))
+    },
+    publish: async (topic, payload) => {
+      const limit = TOPIC_LIMITS[topic].payloadBytes
+      if (payload.length > limit) {
+        throw new NetworkError('too-large', `a message of topic ${topic} has at most ${limit} bytes`)
+      }
+      if (topic === 'consensus') copies.noteOwn(rememberedId(votes, payload))
+      await pubsub.publish(topicName(networkId, topic), payload)
+    },
+    stop: () => {
+      isStarted = false
+      endLooks()
+      for (const timer of forwarding) clearTimeout(timer)
+      pubsub.removeEventListener('gossipsub:message', onMessage)
+    },
+  }
+}

@@ -1,0 +1,141 @@
+/**
+ * The batches of transactions that wait for one peer. Votes share a TCP connection with them, and nothing overtakes bytes that the system has taken. So the
+ * connection gets only as many bytes as it delivers within a short time. The others wait here, and all other messages go ahead of them.
+ *
+ * An answer to a ping confirms the bytes that were sent before it. The window of unconfirmed bytes grows while answers come quickly and shrinks when they
+ * come late, like that of LEDBAT (RFC 6817), but in steps of whole round trips.
+ */
+import type { SetTimer } from '../deadline.ts'
+import * as limits from '../limits.ts'
+
+export interface Parcel {
+  readonly bytes: number
+  /** Sends the batch. Returns false and sends nothing if the peer has said that it has the batch. */
+  send(): boolean
+}
+
+export interface OutboxDependencies {
+  /** Resolves when the peer has received all that was sent before. If the connection has ended, it may reject or never end. */
+  readonly ping: () => Promise<unknown>
+  /** Milliseconds by a clock that never goes back. */
+  readonly now: () => number
+  readonly setTimer: SetTimer
+}
+
+interface Waiting {
+  readonly parcel: Parcel
+  readonly since: number
+}
+
+/** The most by which one answer multiplies and divides the window. */
+const GROWTH = 4
+const SHRINKING = 2
+/** The most by which one answer raises the shortest round trip. */
+const LENGTHENING_MS = 50
+
+export class Outbox {
+  readonly #dependencies: OutboxDependencies
+  readonly #own: Waiting[] = []
+  readonly #forwarded: Waiting[] = []
+  #waitingBytes = 0
+  #unconfirmedBytes = 0
+  #windowBytes = limits.FIRST_WINDOW_BYTES
+  #isPinging = false
+  /** The shortest round trip so far, and the average one, in which the last counts for half. */
+  #shortestMs = Number.POSITIVE_INFINITY
+  #usualMs = 0
+  #timer: ReturnType<SetTimer> | undefined
+
+  /** Measures the round trip at once, before batches lengthen it. */
+  constructor(dependencies: OutboxDependencies) {
+    this.#dependencies = dependencies
+    this.#ping()
+  }
+
+  /** Adds a batch of this node. These batches keep their order, and go before forwarded ones. */
+  publish(parcel: Parcel): void {
+    this.#add(this.#own, parcel)
+  }
+
+  /** Adds a batch of another node. The peer probably gets it from its author, so the batch waits while the peer's note about that may be under way. */
+  forward(parcel: Parcel): void {
+    this.#add(this.#forwarded, parcel)
+  }
+
+  #add(queue: Waiting[], parcel: Parcel): void {
+    if (this.#waitingBytes + parcel.bytes <= limits.MAX_GOSSIP_OUTBOUND_BYTES) {
+      queue.push({ parcel, since: this.#dependencies.now() })
+      this.#waitingBytes += parcel.bytes
+    }
+    this.#send()
+  }
+
+  #send(): void {
+    const now = this.#dependencies.now()
+    this.#dropBefore(this.#own, now - limits.OWN_BATCH_LIFETIME_MS)
+    this.#dropBefore(this.#forwarded, now - limits.FORWARDED_BATCH_LIFETIME_MS)
+    while (this.#unconfirmedBytes < this.#windowBytes) {
+      const parcel = this.#take(this.#own) ?? this.#takeForwarded(now)
+      if (parcel === undefined) break
+      if (parcel.send()) this.#unconfirmedBytes += parcel.bytes
+    }
+    if (this.#unconfirmedBytes >= limits.MIN_WINDOW_BYTES && !this.#isPinging) this.#ping()
+  }
+
+  #dropBefore(queue: Waiting[], time: number): void {
+    while (queue[0] !== undefined && queue[0].since < time) this.#take(queue)
+  }
+
+  #take(queue: Waiting[]): Parcel | undefined {
+    const parcel = queue.shift()?.parcel
+    this.#waitingBytes -= parcel?.bytes ?? 0
+    return parcel
+  }
+
+  /** Takes the oldest forwarded batch if it has waited long enough. Otherwise looks again when it has. */
+  #takeForwarded(now: number): Parcel | undefined {
+    const [first] = this.#forwarded
+    if (first === undefined) return undefined
+    // After a stall, the usual round trip is too long until the next ping. Only batches that are sent cause one.
+    const delayMs = Math.min(
+      limits.FORWARD_ROUND_TRIPS * this.#usualMs,
+      limits.FORWARDED_BATCH_LIFETIME_MS / 2,
+    )
+    const waitMs = first.since + delayMs - now
+    if (waitMs <= 0) return this.#take(this.#forwarded)
+    this.#timer ??= this.#dependencies.setTimer(waitMs, () => {
+      this.#timer = undefined
+      this.#send()
+    })
+    return undefined
+  }
+
+  #ping(): void {
+    const { ping, now } = this.#dependencies
+    const [bytes, sentAt] = [this.#unconfirmedBytes, now()]
+    this.#isPinging = true
+    ping().then(
+      () => {
+        this.#isPinging = false
+        this.#confirm(bytes, now() - sentAt)
+        this.#send()
+      },
+      // The connection has ended, and the next one gets a new outbox.
+      () => undefined,
+    )
+  }
+
+  #confirm(bytes: number, tookMs: number): void {
+    this.#unconfirmedBytes -= bytes
+    // If answers are late even with the smallest window, the route may have become longer.
+    if (this.#windowBytes === limits.MIN_WINDOW_BYTES) this.#shortestMs += LENGTHENING_MS
+    this.#shortestMs = Math.min(this.#shortestMs, tookMs)
+    this.#usualMs = (this.#usualMs + tookMs) / 2
+    const ratio = (2 * this.#shortestMs + limits.QUEUE_DELAY_MS) / Math.max(1, tookMs)
+    const window =
+      ratio >= 1
+        ? Math.max(this.#windowBytes, bytes * Math.min(ratio, GROWTH))
+        : this.#windowBytes * Math.max(ratio, 1 / SHRINKING)
+    this.#windowBytes = Math.max(limits.MIN_WINDOW_BYTES, Math.min(window, limits.STREAM_WINDOW_BYTES))
+  }
+}

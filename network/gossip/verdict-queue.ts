@@ -1,0 +1,194 @@
+/**
+ * The bounded queue before a topic's subscriber. Messages that do not fit are ignored: a flood must cost its sender
+ * more than us.
+ *
+ * Each peer has a line, and the lines take turns for the running places. Peer ids cost nothing, so equal shares are
+ * not enough. Kept peers, such as validators, get every second place, a reserve of places, and the space of other
+ * peers if needed. A message with a place then waits for its peer's turn on the thread (`thread.ts`).
+ */
+import { type CreateDeadline, createDeadline, orAborted } from '../deadline.ts'
+import { VERDICT_TIMEOUT_MS } from '../limits.ts'
+import type { TopicLimits } from '../protocols.ts'
+import { shareThread } from '../thread.ts'
+import type { GossipHandler, IsKept, PeerName, Verdict } from '../types.ts'
+
+export interface VerdictQueue {
+  /** Resolves to the subscriber's verdict, or to `ignore` if the queue is full or the subscriber throws or takes too long. Never rejects. */
+  judge(from: PeerName, payload: Uint8Array): Promise<Verdict>
+}
+
+interface Waiting {
+  readonly from: PeerName
+  readonly payload: Uint8Array
+  readonly resolve: (verdict: Verdict) => void
+}
+
+/** What a peer, or the whole queue, has waiting or running. */
+interface Load {
+  messages: number
+  bytes: number
+  running: number
+}
+
+interface Line extends Load {
+  readonly from: PeerName
+  readonly isKept: boolean
+  readonly waiting: Waiting[]
+  /** Whether a message waits for the thread. Only one does, so that a slow line cannot collect the places. */
+  isAtThread: boolean
+}
+
+/**
+ * Creates a queue. `onOverflow` gets the sender of each message that does not fit or is pushed out. By default,
+ * deadlines use the system's timers, and the queue shares the thread with no other.
+ */
+export function createVerdictQueue(
+  handler: GossipHandler,
+  limits: TopicLimits,
+  onOverflow: (from: PeerName) => void,
+  deadlines: CreateDeadline = createDeadline,
+  isKept: IsKept = () => false,
+  turnOf: (from: PeerName) => Promise<void> = ownTurns(isKept),
+): VerdictQueue {
+  const lines = new Lines(limits, isKept, ({ from, resolve }) => {
+    onOverflow(from)
+    resolve('ignore')
+  })
+  const run = async (message: Waiting): Promise<void> => {
+    await turnOf(message.from)
+    lines.leaveThread(message)
+    const judging = verdictOf(handler, message, deadlines)
+    work()
+    const verdict = await judging
+    lines.end(message)
+    message.resolve(verdict)
+    work()
+  }
+  const work = (): void => {
+    for (let next = lines.begin(); next !== undefined; next = lines.begin()) void run(next)
+  }
+  return {
+    judge: (from, payload) => {
+      if (payload.length > limits.payloadBytes) return Promise.resolve('reject')
+      return new Promise<Verdict>((resolve) => {
+        if (lines.add({ from, payload, resolve })) work()
+      })
+    },
+  }
+}
+
+function ownTurns(isKept: IsKept): (from: PeerName) => Promise<void> {
+  const takeTurn = shareThread(isKept)
+  return (from) => takeTurn(from, 'consensus')
+}
+
+class Lines {
+  readonly #limits: TopicLimits
+  readonly #isKept: IsKept
+  readonly #drop: (message: Waiting) => void
+  /** The lines of peers with messages, in the order of their turns. */
+  readonly #lines = new Map<PeerName, Line>()
+  readonly #all: Load = { messages: 0, bytes: 0, running: 0 }
+  #isTurnOfKept = true
+
+  constructor(limits: TopicLimits, isKept: IsKept, drop: (message: Waiting) => void) {
+    this.#limits = limits
+    this.#isKept = isKept
+    this.#drop = drop
+  }
+
+  /** Adds a message to its sender's line, or drops it and returns false. */
+  add(message: Waiting): boolean {
+    const { from, payload } = message
+    const line = this.#lines.get(from) ?? this.#newLine(from)
+    const { messages, queuedBytes } = this.#limits
+    const isInShare = line.messages < messages / 2 && line.bytes + payload.length <= queuedBytes / 2
+    const fits =
+      isInShare &&
+      this.#makeSpace(line, 'messages', 1, messages) &&
+      this.#makeSpace(line, 'bytes', payload.length, queuedBytes)
+    if (!fits) {
+      this.#drop(message)
+      return false
+    }
+    line.waiting.push(message)
+    this.#lines.set(from, line)
+    this.#account(line, message, 1)
+    return true
+  }
+
+  /** Takes the next message that may run. The last quarter of the places is for kept peers that have none running. */
+  begin(): Waiting | undefined {
+    const free = this.#limits.concurrency - this.#all.running
+    if (free <= 0) return undefined
+    const isReserve = free <= this.#limits.concurrency / 4
+    let next: Line | undefined
+    for (const line of this.#lines.values()) {
+      if (line.waiting.length === 0 || line.isAtThread) continue
+      if (isReserve && (!line.isKept || line.running > 0)) continue
+      if (next === undefined || line.isKept === this.#isTurnOfKept) next = line
+      if (next.isKept === this.#isTurnOfKept) break
+    }
+    if (next === undefined) return undefined
+    this.#isTurnOfKept = !next.isKept
+    this.#lines.delete(next.from)
+    this.#lines.set(next.from, next)
+    for (const load of [next, this.#all]) load.running += 1
+    next.isAtThread = true
+    return next.waiting.shift()
+  }
+
+  leaveThread({ from }: Waiting): void {
+    this.#lines.get(from)!.isAtThread = false
+  }
+
+  end(message: Waiting): void {
+    const line = this.#lines.get(message.from)!
+    for (const load of [line, this.#all]) load.running -= 1
+    this.#account(line, message, -1)
+  }
+
+  #newLine(from: PeerName): Line {
+    const isKept = this.#isKept(from)
+    return { from, isKept, waiting: [], isAtThread: false, messages: 0, bytes: 0, running: 0 }
+  }
+
+  /** Drops the newest messages of other lines until `needed` fits. Lines of kept peers come last, long lines first. */
+  #makeSpace(own: Line, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
+    const rank = (line: Line): number => line[unit] + (line.isKept ? 0 : limit)
+    while (this.#all[unit] + needed > limit) {
+      let longest = own
+      for (const line of this.#lines.values()) {
+        if (line.waiting.length > 0 && rank(line) > rank(longest)) longest = line
+      }
+      if (rank(longest) <= rank(own) + needed) return false
+      const message = longest.waiting.pop()!
+      this.#account(longest, message, -1)
+      this.#drop(message)
+    }
+    return true
+  }
+
+  #account(line: Line, { payload }: Waiting, sign: 1 | -1): void {
+    for (const load of [line, this.#all]) {
+      load.messages += sign
+      load.bytes += sign * payload.length
+    }
+    if (line.messages === 0) this.#lines.delete(line.from)
+  }
+}
+
+async function verdictOf(
+  handler: GossipHandler,
+  { from, payload }: Waiting,
+  deadlines: CreateDeadline,
+): Promise<Verdict> {
+  const deadline = deadlines(VERDICT_TIMEOUT_MS, 'gossip')
+  try {
+    return await orAborted(handler(from, payload), deadline.signal)
+  } catch {
+    return 'ignore'
+  } finally {
+    deadline.stop()
+  }
+}

@@ -1,0 +1,31 @@
+/** A libp2p host and its options. */
+import type { ComponentLogger, Metrics } from '@libp2p/interface'
+import type { Tuning } from '../tuning.ts'
+import type { Topic, Transport } from '../types.ts'
+
+/** The reader of a log line: an operator (`info`), or somebody who searches for a fault (`debug`). */
+export type HostLogLevel = 'info' | 'debug'
+
+export interface Libp2pTransport extends Transport {
+  /** Replaces the list in `bootstrap` at any time. Throws a NetworkError and changes nothing if an address is malformed. */
+  keep(addresses: readonly string[]): void
+}
+
+export interface Libp2pOptions {
+  /** The network id. The names of topics and protocols contain it, so that networks never mix. */
+  readonly networkId: Uint8Array
+  /** The Ed25519 seed of this host's peer id, 32 bytes. Without it, the host gets a random one (light hosts). */
+  readonly privateKey?: Uint8Array
+  /** Multiaddrs to listen on: TCP, and `/ws` for WebSockets. If empty, the host only dials. */
+  readonly listen: readonly string[]
+  /** Multiaddrs with peer ids of the peers to keep connected. Our own address is ignored. */
+  readonly bootstrap: readonly string[]
+  /** Whether the host takes part in gossip. Clients do not. */
+  readonly gossip: boolean
+  readonly log?: (message: string, fields: Readonly<Record<string, unknown>>, level: HostLogLevel) => void
+  /** Called for each gossip message that was ignored because too many are waiting. */
+  readonly onOverflow?: (topic: Topic) => void
+  /** Creates libp2p's metrics. They are off by default. */
+  readonly metrics?: (components: { readonly logger: ComponentLogger }) => Metrics
+  readonly tuning?: Tuning
+}

@@ -1,0 +1,319 @@
+/** The Transport port over libp2p: gossip, requests, connections (membership.ts) and the score book. A host can be started only once. */
+import { type Connection, type Stream, setMaxListeners } from '@libp2p/interface'
+import { randomBytes } from '@noble/hashes/utils.js'
+import { assert } from '../../core/base/index.ts'
+import { sleep } from '../deadline.ts'
+import { startError } from '../errors.ts'
+import type { createGossip, Gossip, gossipService } from '../gossip/gossip.ts'
+import { BROKEN_FRAME_POINTS, GOSSIP_CHECK_MS, REJECTED_MESSAGE_POINTS } from '../limits.ts'
+import { protocolId } from '../names.ts'
+import { EARLY } from '../patches/early-streams.ts'
+import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
+import { parseAddress } from '../peers/addresses.ts'
+import { keepConnected } from '../peers/bootstrap.ts'
+import { Membership } from '../peers/membership.ts'
+import { watchPeers } from '../peers/pings.ts'
+import { hostOf } from '../peers/room.ts'
+import { createScores, type Scores } from '../peers/scores.ts'
+import { createAdmission, refuseBusy } from '../requests/admission.ts'
+import { inTurns, isTheirFault } from '../requests/answers.ts'
+import type { Holder } from '../requests/places.ts'
+import { ask, serve } from '../requests/request-response.ts'
+import { monotonic, protocolLimits } from '../tuning.ts'
+import {
+  type GossipHandler,
+  type IsKept,
+  NetworkError,
+  type Peer,
+  type PeerName,
+  type Protocol,
+  type RequestHandler,
+  type TakeTurn,
+  type Topic,
+} from '../types.ts'
+import type { HostLogLevel, Libp2pOptions, Libp2pTransport } from './host.ts'
+import { createNode, type Node, pingProtocol, type Resolvers, type Transports } from './libp2p-node.ts'
+
+/** The parts of a host that depend on the platform. */
+export interface Platform {
+  readonly transports: Transports
+  readonly resolvers?: Resolvers
+  /** Absent if hosts on this platform take no part in gossip. */
+  readonly gossip?: { readonly service: typeof gossipService; readonly over: typeof createGossip }
+}
+
+export async function createHost(options: Libp2pOptions, platform: Platform): Promise<Libp2pTransport> {
+  const scores = createScores(options.tuning?.now ?? monotonic, options.tuning?.scores)
+  const book = createAddressBook()
+  const bootstrap = book.keep(options.bootstrap)
+  for (const address of options.listen) parseAddress(address)
+  const gossip = options.gossip ? platform.gossip : undefined
+  assert(options.gossip === (gossip !== undefined), 'gossip is asked for where there is gossip')
+  const node = await createNode({
+    networkId: options.networkId,
+    privateKey: options.privateKey ?? randomBytes(32),
+    listen: options.listen,
+    transports: platform.transports,
+    resolvers: platform.resolvers,
+    isDenied: scores.isDenied,
+    ...(options.metrics && { metrics: options.metrics }),
+    ...(options.tuning?.maxConnections && { maxConnections: options.tuning.maxConnections }),
+    ...(gossip && { gossip: gossip.service(options.networkId, bootstrap.size, scores.points) }),
+  })
+  return new Libp2pHost(options, node, scores, book, bootstrap, gossip?.over)
+}
+
+class Libp2pHost implements Libp2pTransport {
+  readonly self: PeerName
+  readonly #options: Libp2pOptions
+  readonly #node: Node
+  readonly #scores: Scores
+  readonly #book: AddressBook
+  /** The peers to which connections are kept, each with the controller that ends this. */
+  readonly #kept = new Map<PeerName, AbortController>()
+  readonly isKept: IsKept = (peer) => this.#kept.has(peer)
+  /** A host without gossip is a client, which need not share its thread. */
+  readonly takeTurn: TakeTurn = (...turn) => this.#gossip?.takeTurn(...turn) ?? Promise.resolve()
+  readonly #members: Membership
+  readonly #gossip: Gossip | undefined
+  readonly #stopping = new AbortController()
+  readonly #tasks = new Set<Promise<void>>()
+  #endPings: () => void = () => undefined
+  #state: 'new' | 'started' | 'stopped' = 'new'
+
+  constructor(
+    options: Libp2pOptions,
+    node: Node,
+    scores: Scores,
+    book: AddressBook,
+    bootstrap: ReadonlySet<PeerName>,
+    gossipOver: typeof createGossip | undefined,
+  ) {
+    this.self = node.libp2p.peerId.toString()
+    this.#options = options
+    this.#node = node
+    this.#scores = scores
+    this.#book = book
+    for (const peer of bootstrap) if (peer !== this.self) this.#kept.set(peer, new AbortController())
+    const { signal } = this.#stopping
+    // Each running request adds a listener. Admission and our callers limit their number.
+    setMaxListeners(Number.POSITIVE_INFINITY, signal)
+    this.#members = new Membership({
+      node,
+      scores,
+      book,
+      isImportant: this.isKept,
+      stopping: signal,
+      gossipCheckMs: options.tuning?.gossipCheckMs ?? GOSSIP_CHECK_MS,
+      tuning: options.tuning,
+      log: (message, fields, level) => this.#log(message, fields, level),
+    })
+    this.#gossip =
+      node.pubsub &&
+      gossipOver?.(
+        node.pubsub,
+        options.networkId,
+        (from, topic, verdict) => {
+          if (verdict === 'accept') this.#members.wasOfUse(from)
+          if (verdict === 'reject')
+            this.penalise(from, REJECTED_MESSAGE_POINTS, `rejected message on ${topic}`)
+        },
+        (from, topic) => {
+          this.#log('gossip queue full', { from, topic })
+          options.onOverflow?.(topic)
+        },
+        this.isKept,
+        (from, reason) => this.penalise(from, BROKEN_FRAME_POINTS, reason),
+      )
+  }
+
+  addresses(): readonly string[] {
+    return this.#node.libp2p.getMultiaddrs().map(String)
+  }
+
+  async start(): Promise<void> {
+    if (this.#state !== 'new') throw new NetworkError('stopped', 'a host starts once')
+    this.#state = 'started'
+    try {
+      await this.#node.libp2p.start()
+    } catch (error) {
+      await this.stop()
+      throw startError(error, this.#options.listen)
+    }
+    this.#endPings = watchPeers(this.#node.libp2p, pingProtocol(this.#options.networkId), (connection) =>
+      this.#members.endSilent(connection),
+    )
+    this.#gossip?.start()
+    for (const [peer, { signal }] of this.#kept) this.#run(this.#keepOne(peer, signal))
+    if (this.#gossip !== undefined) this.#run(this.#members.watchGossip())
+  }
+
+  keep(addresses: readonly string[]): void {
+    const peers = this.#book.keep(addresses)
+    for (const [peer, end] of this.#kept) {
+      if (peers.has(peer)) continue
+      this.#kept.delete(peer)
+      end.abort()
+      this.#members.weigh(peer)
+      this.#members.drop(peer)
+    }
+    for (const peer of peers) {
+      if (this.#kept.has(peer) || peer === this.self) continue
+      const end = new AbortController()
+      this.#kept.set(peer, end)
+      this.#members.weigh(peer)
+      if (this.#state === 'started') this.#run(this.#keepOne(peer, end.signal))
+    }
+  }
+
+  #run(task: Promise<void>): void {
+    this.#tasks.add(task)
+    task.finally(() => this.#tasks.delete(task))
+  }
+
+  #keepOne(peer: PeerName, letGo: AbortSignal): Promise<void> {
+    const kept = {
+      isConnected: () => this.#members.has(peer) || this.#scores.isDenied(peer),
+      dial: (cancel: AbortSignal): Promise<Connection> => this.#members.connect(peer, cancel),
+      sleep,
+      onFailure: (error: unknown) =>
+        this.#log('peer unreachable, dialling on', { peer, reason: String(error) }, 'info'),
+    }
+    return keepConnected(kept, AbortSignal.any([letGo, this.#stopping.signal]))
+  }
+
+  async stop(): Promise<void> {
+    if (this.#state === 'stopped') return
+    this.#state = 'stopped'
+    this.#stopping.abort(new NetworkError('stopped', 'the host stops'))
+    this.#endPings()
+    await Promise.all(this.#tasks)
+    this.#gossip?.stop()
+    await this.#node.libp2p.stop()
+    this.#members.clear()
+  }
+
+  peers(): readonly Peer[] {
+    return this.#members.peers()
+  }
+
+  async dial(address: string, signal?: AbortSignal): Promise<PeerName> {
+    this.#assertStarted()
+    // A host without gossip only asks, and `request` waits until the peer has identified. Until then the peer has the question already.
+    const waits = this.#gossip !== undefined
+    const connection = await this.#members.open([parseAddress(address)], address, signal, waits)
+    return connection.remotePeer.toString()
+  }
+
+  subscribe(topic: Topic, handler: GossipHandler): void {
+    this.#gossiping().subscribe(topic, handler)
+  }
+
+  async publish(topic: Topic, payload: Uint8Array): Promise<void> {
+    this.#assertStarted()
+    await this.#gossiping().publish(topic, payload)
+  }
+
+  handle(protocol: Protocol, handler: RequestHandler): void {
+    const limits = protocolLimits(this.#options.tuning, protocol)
+    const admission = createAdmission(limits, this.isKept)
+    const { signal } = this.#stopping
+    const id = protocolId(this.#options.networkId, protocol)
+    this.#node.libp2p
+      .handle(
+        id,
+        async (stream, connection) => {
+          const from = connection.remotePeer.toString()
+          const displaced = new AbortController()
+          const host = hostOf(connection.remoteAddr)
+          const holder: Holder = { host, end: (reason) => displaced.abort(reason) }
+          // A request takes its place only when it has arrived, because its sender decides how long that takes.
+          const admit: RequestHandler = (_, request, ended) => {
+            const isAdmitted = admission.enter(from, holder)
+            return inTurns(
+              () => (isAdmitted ? handler : refuseBusy)(from, request, ended, host),
+              () => this.takeTurn(from, 'requests', ended),
+            )
+          }
+          this.#members.wasOfUse(from)
+          try {
+            await serve(stream, {
+              from,
+              handler: admit,
+              limits,
+              signal,
+              displaced: displaced.signal,
+              onFailure: (error) => this.#log('request failed', { protocol, reason: String(error) }),
+              onBroken: (error) => this.penalise(from, BROKEN_FRAME_POINTS, error.message),
+            })
+          } finally {
+            admission.leave(from, holder)
+          }
+        },
+        // Requests above `streamsPerPeer` are answered with "busy". Above twice that number, libp2p resets the stream.
+        { maxInboundStreams: 2 * limits.streamsPerPeer },
+      )
+      .catch((error: unknown) => this.#log('protocol not served', { protocol, reason: String(error) }))
+  }
+
+  async *request(
+    peer: PeerName,
+    protocol: Protocol,
+    request: Uint8Array,
+    signal?: AbortSignal,
+  ): AsyncGenerator<Uint8Array> {
+    this.#assertStarted()
+    const limits = protocolLimits(this.#options.tuning, protocol)
+    const id = protocolId(this.#options.networkId, protocol)
+    let isMember: Promise<unknown> | undefined
+    const open = async (ended: AbortSignal): Promise<Stream> => {
+      const connection = await this.#members.connect(peer, ended, false)
+      isMember = this.#members.identified(connection, peer, ended)
+      isMember.catch(() => undefined)
+      return connection.newStream(id, { ...EARLY, signal: ended })
+    }
+    const what = `${protocol} from ${peer}`
+    try {
+      const answer = ask(what, id, open, request, limits, signal, this.#stopping.signal)
+      for await (const chunk of answer) {
+        await isMember
+        await this.takeTurn(peer, 'answers')
+        yield chunk
+      }
+      await isMember
+      await this.takeTurn(peer, 'answers')
+      this.#members.wasOfUse(peer)
+    } catch (failure) {
+      // That the peer is not a member explains why it does not answer.
+      const error = await Promise.resolve(isMember).then(
+        () => failure,
+        (stranger: unknown) => stranger,
+      )
+      if (isTheirFault(error, request, limits)) this.penalise(peer, BROKEN_FRAME_POINTS, String(error))
+      throw error
+    }
+  }
+
+  penalise(peer: PeerName, points: number, reason: string): void {
+    const isRefused = this.#scores.penalise(peer, points)
+    this.#log(
+      isRefused ? 'peer refused' : 'peer penalised',
+      { peer, points, reason },
+      isRefused ? 'info' : 'debug',
+    )
+    if (isRefused) this.#members.drop(peer)
+  }
+
+  #gossiping(): Gossip {
+    if (this.#gossip === undefined) throw new NetworkError('refused', 'this host takes no part in gossip')
+    return this.#gossip
+  }
+
+  #assertStarted(): void {
+    if (this.#state !== 'started') throw new NetworkError('stopped', 'the host does not run')
+  }
+
+  #log(message: string, fields: Readonly<Record<string, unknown>>, level: HostLogLevel = 'debug'): void {
+    this.#options.log?.(message, fields, level)
+  }
+}

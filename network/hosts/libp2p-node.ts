@@ -1,0 +1,139 @@
+/**
+ * The libp2p node inside a host: noise, yamux, identify and ping with their limits. The platform (node-host.ts, browser-transport.ts) chooses
+ * the transports and whether there is gossip, so that a page loads only what it can use.
+ */
+import type { GossipSub } from '@chainsafe/libp2p-gossipsub'
+import { privateKeyFromRaw } from '@libp2p/crypto/keys'
+import { type Identify, identify } from '@libp2p/identify'
+import type { Connection, Libp2p, PeerId, PrivateKey } from '@libp2p/interface'
+import { ping } from '@libp2p/ping'
+import type { Multiaddr } from '@multiformats/multiaddr'
+import { encode } from 'it-length-prefixed'
+import { createLibp2p, type Libp2pOptions, type ServiceFactoryMap } from 'libp2p'
+import { Uint8ArrayList } from 'uint8arraylist'
+import { assert, concat } from '../../core/base/index.ts'
+import { publicKeyOf } from '../../core/crypto/index.ts'
+import type { Validating } from '../gossip/gossip.ts'
+import * as limits from '../limits.ts'
+import { networkTag } from '../names.ts'
+import { strictNoise } from '../patches/handshake.ts'
+import { limitIdentities } from '../patches/identities.ts'
+import { limitPeerStore } from '../patches/peer-store.ts'
+import { mergePiecesOfClass } from '../patches/pieces.ts'
+import { paced } from '../patches/wire.ts'
+import { createDoor } from '../peers/room.ts'
+import type { PeerName } from '../types.ts'
+import { muxer } from './muxer.ts'
+
+export type Transports = NonNullable<Libp2pOptions['transports']>
+export type Resolvers = NonNullable<NonNullable<Libp2pOptions['connectionManager']>['resolvers']>
+
+export interface NodeOptions {
+  readonly networkId: Uint8Array
+  readonly privateKey: Uint8Array
+  readonly listen: readonly string[]
+  readonly transports: Transports
+  /** Without them, `/dnsaddr` cannot be dialled. */
+  readonly resolvers?: Resolvers | undefined
+  /** The gossipsub service. Without it, the node takes no part in gossip. */
+  readonly gossip?: ServiceFactoryMap[string]
+  readonly isDenied: (peer: PeerName) => boolean
+  readonly metrics?: Libp2pOptions['metrics']
+  readonly maxConnections?: number
+}
+
+/** Dials without libp2p's queue, for dials.ts. */
+interface Direct {
+  dial(target: Multiaddr, options: { signal: AbortSignal }): Promise<Connection>
+}
+
+export interface Node {
+  readonly direct: Direct
+  readonly libp2p: Libp2p
+  readonly identify: Identify
+  readonly pubsub?: GossipSub & Validating
+}
+
+const prefixOf = (networkId: Uint8Array): string => `psephos/${networkTag(networkId)}`
+
+export const pingProtocol = (networkId: Uint8Array): string => `/${prefixOf(networkId)}/ping/1.0.0`
+
+export async function createNode(options: NodeOptions): Promise<Node> {
+  mergePiecesOfClass(new Uint8ArrayList())
+  mergePiecesOfClass(encode.single(new Uint8Array()))
+  const protocolPrefix = prefixOf(options.networkId)
+  const door = createDoor(limits.MAX_PENDING_CONNECTIONS_PER_HOST)
+  const isDenied = (peer: PeerId): boolean => options.isDenied(peer.toString())
+  const { gossip } = options
+  const services: ServiceFactoryMap = {
+    // The host runs identify itself, and closes connections to peers that do not identify as members of this network.
+    identify: identify({ protocolPrefix, timeout: limits.IDENTIFY_TIMEOUT_MS, runOnConnectionOpen: false }),
+    direct: (components: { transportManager: Direct }): Direct => ({
+      dial: (target, dialOptions) => components.transportManager.dial(target, dialOptions),
+    }),
+    ping: ping({
+      protocolPrefix,
+      timeout: limits.PING_TIMEOUT_MS,
+      maxInboundStreams: limits.MAX_PINGS_PER_CONNECTION,
+      maxOutboundStreams: limits.MAX_PINGS_PER_CONNECTION,
+    }),
+  }
+  if (gossip !== undefined) services.pubsub = gossip
+  const libp2p = await createLibp2p({
+    start: false,
+    privateKey: hostKey(options.privateKey),
+    nodeInfo: { name: 'psephos', version: '1', userAgent: 'psephos' },
+    addresses: { listen: [...options.listen] },
+    transports: [...options.transports],
+    // The only hook that gets every connection before its first byte is read.
+    connectionProtector: () => ({ protect: async (connection) => paced(connection) }),
+    connectionEncrypters: [strictNoise()],
+    streamMuxers: [
+      muxer({
+        maxInboundStreams: limits.MAX_STREAMS_PER_CONNECTION,
+        maxOutboundStreams: limits.MAX_STREAMS_PER_CONNECTION,
+        streamOptions: {
+          maxStreamWindowSize: limits.STREAM_WINDOW_BYTES,
+          maxReadBufferLength: limits.STREAM_BUFFER_BYTES,
+        },
+      }),
+    ],
+    connectionManager: {
+      // Above this number libp2p refuses new connections. Membership closes others before that happens.
+      maxConnections: (options.maxConnections ?? limits.MAX_CONNECTIONS) + limits.MAX_LEAVING_CONNECTIONS,
+      inboundConnectionThreshold: limits.MAX_CONNECTIONS_PER_HOST_AND_SECOND,
+      maxIncomingPendingConnections: limits.MAX_PENDING_CONNECTIONS,
+      inboundUpgradeTimeout: limits.UPGRADE_TIMEOUT_MS,
+      dialTimeout: limits.DIAL_TIMEOUT_MS,
+      addressDialTimeout: limits.DIAL_TIMEOUT_MS,
+      // bootstrap.ts redials the peers to which connections are kept.
+      reconnectRetries: 0,
+      resolvers: options.resolvers ?? {},
+    },
+    // pings.ts replaces it.
+    connectionMonitor: { enabled: false },
+    connectionGater: {
+      denyDialMultiaddr: () => false,
+      denyDialPeer: isDenied,
+      denyInboundConnection: (connection) => !door.enter(connection),
+      denyInboundUpgradedConnection: (_, connection) => {
+        door.pass(connection)
+        return false
+      },
+      denyInboundEncryptedConnection: isDenied,
+      denyOutboundEncryptedConnection: isDenied,
+    },
+    services,
+    ...(options.metrics && { metrics: options.metrics }),
+  })
+  limitPeerStore(libp2p, 2 * (options.maxConnections ?? limits.MAX_CONNECTIONS))
+  const node = { libp2p, ...(libp2p.services as unknown as Omit<Node, 'libp2p'>) }
+  limitIdentities(node.identify)
+  return node
+}
+
+/** The private key for a seed of 32 bytes. libp2p's raw form consists of the seed and the public key. */
+function hostKey(seed: Uint8Array): PrivateKey {
+  assert(seed.length === 32, 'the seed of a host key has 32 bytes')
+  return privateKeyFromRaw(concat(seed, publicKeyOf(seed)))
+}

@@ -1,0 +1,49 @@
+/**
+ * Resolves `/dnsaddr` within limits. libp2p's resolver follows references to further names, and keeps every
+ * answer. The owner of one name could so fill the memory of each node that dials it.
+ */
+import { Resolver } from 'node:dns/promises'
+import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
+import type { Resolvers } from '../hosts/libp2p-node.ts'
+import { MAX_ADDRESSES_PER_PEER } from '../limits.ts'
+import { peerOf, usablePeerAt } from '../peers/addresses.ts'
+import { MAX_REPORTED_ADDRESS_BYTES } from '../wire-limits.ts'
+
+const PREFIX = 'dnsaddr='
+
+/** Reads the TXT records of a name. Each is a list of strings. */
+type ReadTexts = (name: string, signal?: AbortSignal) => Promise<readonly (readonly string[])[]>
+
+/** Returns a resolver that takes the first few addresses of a name, and follows no reference. */
+export function dnsaddrResolvers(readTexts: ReadTexts = readTextsFromDns): Resolvers {
+  const resolve = async (address: Multiaddr, options?: { signal?: AbortSignal }): Promise<Multiaddr[]> => {
+    const peer = peerOf(address)
+    const records = await readTexts(`_dnsaddr.${nameIn(address)}`, options?.signal)
+    return records
+      .map((strings) => strings.join(''))
+      .filter((text) => text.startsWith(PREFIX) && text.length <= MAX_REPORTED_ADDRESS_BYTES)
+      .filter((text) => peer === undefined || text.endsWith(`/p2p/${peer}`))
+      .slice(0, MAX_ADDRESSES_PER_PEER)
+      .map((text) => text.slice(PREFIX.length))
+      .filter((text) => usablePeerAt(text) !== undefined)
+      .map((text) => multiaddr(text))
+      .filter((listed) => nameIn(listed) === undefined)
+  }
+  return { dnsaddr: { canResolve: (address) => nameIn(address) !== undefined, resolve } }
+}
+
+function nameIn(address: Multiaddr): string | undefined {
+  return address.getComponents().find(({ name }) => name === 'dnsaddr')?.value
+}
+
+async function readTextsFromDns(name: string, signal?: AbortSignal): Promise<string[][]> {
+  signal?.throwIfAborted()
+  const resolver = new Resolver()
+  const cancel = (): void => resolver.cancel()
+  signal?.addEventListener('abort', cancel)
+  try {
+    return await resolver.resolveTxt(name)
+  } finally {
+    signal?.removeEventListener('abort', cancel)
+  }
+}

@@ -1,0 +1,123 @@
+/**
+ * Limits the cost of a peer's yamux frames. The library collects a frame of up to 4 GiB before it checks the
+ * window, handles all frames without a break, and queues replies for a peer that does not read them.
+ * The frames are specified in https://github.com/hashicorp/yamux/blob/master/spec.md.
+ */
+import { type MessageStream, type Stream, StreamMessageEvent, type StreamMuxer } from '@libp2p/interface'
+import { Uint8ArrayList } from 'uint8arraylist'
+import { assert } from '../../core/base/index.ts'
+import { STREAM_WINDOW_BYTES } from '../limits.ts'
+import { NetworkError } from '../types.ts'
+import * as limits from '../wire-limits.ts'
+import { mergePiecesOfClass, unpinned } from './pieces.ts'
+import { limitReplies, type Wire, wireOf } from './wire.ts'
+
+interface Frame {
+  readonly header: { readonly flag: number }
+  data?: Uint8ArrayList
+}
+
+/** Members of the library's muxer that are missing from the published interface. */
+interface Inside {
+  readonly decoder: { readonly buffer: Uint8ArrayList; readFrame(): Frame | undefined }
+  send(data: Uint8Array | Uint8ArrayList): boolean
+  onRemoteStream(stream: Stream): void
+}
+
+const HEADER_BYTES = 12
+const LENGTH_AT = 8
+const SYN = 1
+
+/** Creates the muxer of an encrypted connection, with limits. */
+export function withFrameLimits(
+  connection: MessageStream,
+  create: (connection: MessageStream) => StreamMuxer,
+): StreamMuxer {
+  const wire = wireOf((connection as unknown as { stream: object }).stream)
+  const readOn = (): void => void connection.dispatchEvent(new StreamMessageEvent(new Uint8Array()))
+  let lastWork = 0
+  // The frames before an orderly end get one more share at once. This listener must come before the muxer's.
+  connection.addEventListener('close', ({ error }) => {
+    if (error !== undefined || !wire.isWaiting()) return
+    lastWork = limits.TURN_WORK
+    readOn()
+  })
+  const muxer = create(connection)
+  const inside = muxer as unknown as Inside
+  const { decoder } = inside
+  assert(typeof decoder?.readFrame === 'function', 'yamux has a decoder of frames')
+  assert(typeof inside.send === 'function', 'yamux has a method that sends frames')
+  assert(typeof inside.onRemoteStream === 'function', 'yamux has a method that takes streams')
+  mergePiecesOfClass(decoder.buffer)
+  const isClogged = watchUnsent(inside, connection, wire)
+  const read = decoder.readFrame.bind(decoder)
+  // The muxer cuts the connection if this throws.
+  decoder.readFrame = () => {
+    if (wire.isWaiting() && lastWork <= 0) return undefined
+    const frame = read()
+    const work = frame !== undefined && frame.header.flag & SYN ? limits.STREAM_WORK : 1
+    wire.spend(work)
+    lastWork -= work
+    if (isClogged()) throw new NetworkError('too-large', 'the peer does not read our frames')
+    // Only a frame of data can be incomplete after its header.
+    const isIncomplete = frame === undefined && decoder.buffer.byteLength >= HEADER_BYTES
+    if (isIncomplete && decoder.buffer.getUint32(LENGTH_AT) > STREAM_WINDOW_BYTES)
+      throw new NetworkError('too-large', 'a frame is larger than any window')
+    if (frame?.data !== undefined) {
+      const pieces = Array.from(frame.data, unpinned)
+      frame.data = new Uint8ArrayList()
+      frame.data.appendAll(pieces)
+    }
+    return frame
+  }
+  const opened = inside.onRemoteStream.bind(inside)
+  inside.onRemoteStream = (stream) => opened(limited(stream))
+  const open = muxer.createStream.bind(muxer)
+  muxer.createStream = async (options) => {
+    const stream = await open(options)
+    return options?.protocol?.endsWith('/id/1.0.0') ? limitBytes(stream, limits.MAX_IDENTITY_BYTES) : stream
+  }
+  wire.establish(() => {
+    if (connection.status === 'open') readOn()
+  })
+  return muxer
+}
+
+/** Returns a function that tells whether too much waits to be sent. */
+function watchUnsent(muxer: Inside, connection: MessageStream, wire: Wire): () => boolean {
+  const unsent = (): number => connection.writeBufferLength + wire.unsentBytes()
+  const send = muxer.send.bind(muxer)
+  let total = 0
+  /** The end of a frame in the bytes of `total`. When that frame has left, the newest one is marked. */
+  let mark = 0
+  let behindMark = 0
+  muxer.send = (data) => {
+    const hasLeft = total - unsent() >= mark
+    total += data.byteLength
+    if (hasLeft) mark = total
+    behindMark = hasLeft ? 0 : behindMark + 1
+    return send(data)
+  }
+  return () => behindMark > limits.MAX_UNSENT_FRAMES || unsent() > limits.MAX_UNSENT_BYTES
+}
+
+/** Limits the library's own readers of a stream that the peer has opened. */
+function limited(stream: Stream): Stream {
+  limitReplies(stream, limits.MAX_STREAM_REPLIES, () => stream.protocol !== '')
+  // The handler of pings queues all bytes that it cannot send back yet.
+  return limitBytes(stream, limits.MAX_PING_STREAM_BYTES, () => stream.protocol.endsWith('/ping/1.0.0'))
+}
+
+/** Cuts the connection if a stream receives more than `max` bytes, and the limit applies. */
+function limitBytes(stream: Stream, max: number, applies: () => boolean = () => true): Stream {
+  const inside = stream as unknown as { onData(data: Uint8ArrayList): void }
+  assert(typeof inside.onData === 'function', 'a stream has a method that takes bytes')
+  const take = inside.onData.bind(inside)
+  let received = 0
+  inside.onData = (data) => {
+    received += data.byteLength
+    if (received > max && applies()) throw new NetworkError('too-large', 'a ping or an identity is too long')
+    take(data)
+  }
+  return stream
+}

@@ -1,0 +1,116 @@
+/**
+ * Checks each gossip frame, and has it handled in its peer's turn on the thread (`thread.ts`).
+ *
+ * Gossipsub handles all frames that have arrived without returning to the event loop, and a single zero byte is a
+ * valid frame. So one stranger could stall a node. This file relies on private members of gossipsub, and asserts them.
+ */
+import type { Stream } from '@libp2p/interface'
+import { assert } from '../../core/base/index.ts'
+import { fieldsOf } from '../gossip/gossip-fields.ts'
+import * as limits from '../limits.ts'
+import { NetworkError, type PeerName, type TakeTurn } from '../types.ts'
+import { MAX_GOSSIP_UNREAD_PIECES } from '../wire-limits.ts'
+
+type Frames = AsyncIterable<{ subarray(): Uint8Array }>
+
+/** Members of gossipsub's class that are missing from its published interface. */
+export interface Reading {
+  /** Gossipsub adds a peer before it reads from the peer's stream. */
+  readonly peers: ReadonlyMap<PeerName, object>
+  readonly streamsInbound: ReadonlyMap<PeerName, { readonly rawStream: Stream }>
+  /** Calls `pipePeerReadStream` before it returns, unless the peer has left. */
+  createInboundStream(peer: object, stream: Stream): void
+  pipePeerReadStream(peer: object, frames: Frames): Promise<void>
+}
+
+/** A peer has one stream, but each stream that it has replaced can leave a waiting frame behind. */
+const MAX_WAITING_STREAMS = 4
+
+/**
+ * `onBroken` gets a peer whose stream was cut for a bad frame. The rate of frames is no fault, because others can
+ * make an honest node send many, such as IDONTWANT.
+ */
+export function meterFrames(
+  pubsub: Reading,
+  takeTurn: TakeTurn,
+  onBroken: (from: PeerName, reason: string) => void,
+): void {
+  assert(typeof pubsub.createInboundStream === 'function', 'gossipsub has a method that takes streams')
+  assert(typeof pubsub.pipePeerReadStream === 'function', 'gossipsub has a method that reads frames')
+  /** The streams of each peer that wait for a turn. */
+  const waiting = new Map<PeerName, Set<Stream>>()
+
+  async function* metered(from: PeerName, stream: Stream, frames: Frames): Frames {
+    const cut = (reason: string, isFault: boolean): void => {
+      stream.abort(new NetworkError('too-large', reason))
+      if (isFault) onBroken(from, reason)
+    }
+    let unread = 0
+    let isWaiting = false
+    /** The pieces that arrived during waits, since the reader last caught up. Each is an object in a queue. */
+    let pieces = 0
+    const isFull = (): boolean => unread > limits.MAX_GOSSIP_UNREAD_BYTES || pieces > MAX_GOSSIP_UNREAD_PIECES
+    // The library queues all that arrives, however slowly it is read.
+    stream.addEventListener('message', ({ data }) => {
+      unread += data.byteLength
+      if (isWaiting) pieces += 1
+      if (isFull()) cut('too much unread gossip', false)
+    })
+    // Otherwise a series of peers could each leave minutes of work behind.
+    let framesLeft = Number.POSITIVE_INFINITY
+    stream.addEventListener('close', () => {
+      framesLeft = limits.MAX_FRAMES_AFTER_CLOSE
+    })
+    for await (const frame of frames) {
+      const streams = waiting.get(from) ?? new Set()
+      if (streams.size >= MAX_WAITING_STREAMS) return cut('too many gossip streams wait', false)
+      waiting.set(from, streams.add(stream))
+      isWaiting = true
+      await takeTurn(from, 'frames')
+      isWaiting = false
+      streams.delete(stream)
+      if (streams.size === 0) waiting.delete(from)
+      if (isFull() || --framesLeft < 0) return
+      if (!pubsub.peers.has(from)) return stream.abort(new NetworkError('unreachable', 'the peer has left'))
+      const bytes = frame.subarray()
+      unread -= prefixBytes(bytes.length) + bytes.length
+      if (unread === 0) pieces = 0
+      if (fieldsOf(bytes) === undefined) return cut('a gossip frame is malformed or over its limits', true)
+      yield bytes
+    }
+  }
+
+  const create = pubsub.createInboundStream.bind(pubsub)
+  const read = pubsub.pipePeerReadStream.bind(pubsub)
+  pubsub.createInboundStream = (peer, stream) => {
+    const from = String(peer)
+    const current = (): Stream | undefined => pubsub.streamsInbound.get(from)?.rawStream
+    const replaced = current()
+    pubsub.pipePeerReadStream = (_, frames) =>
+      read(
+        peer,
+        metered(
+          from,
+          stream,
+          withoutLateErrors(frames, () => current() === stream),
+        ),
+      )
+    create(peer, stream)
+    // Gossipsub closes only its own half, and would read on.
+    replaced?.abort(new NetworkError('unreachable', 'a newer gossip stream replaces this one'))
+  }
+}
+
+/** Gossipsub removes a peer at an error of any of its streams, even if the peer has a newer one. */
+async function* withoutLateErrors(frames: Frames, isCurrent: () => boolean): Frames {
+  try {
+    yield* frames
+  } catch (error) {
+    if (isCurrent()) throw error
+  }
+}
+
+/** The size of the varint in front of a frame. */
+function prefixBytes(length: number): number {
+  return Math.ceil((32 - Math.clz32(length | 1)) / 7)
+}

@@ -1,0 +1,80 @@
+/**
+ * Keeps gossipsub's tables from growing with each peer and each message that it has met.
+ *
+ * Gossipsub clears a peer's entries only once, when it removes the peer. It limits its tables of messages
+ * only by age. This file relies on private members of gossipsub, and asserts them.
+ */
+import type { Connection, Stream } from '@libp2p/interface'
+import { assert } from '../../core/base/index.ts'
+import { NetworkError, type PeerName } from '../types.ts'
+import { MAX_DELIVERY_RECORDS, MAX_SEEN_IDS } from '../wire-limits.ts'
+
+/** Members of gossipsub's class that are missing from its published interface. */
+export interface Tables {
+  readonly peers: ReadonlyMap<PeerName, object>
+  readonly components: { readonly events: EventTarget }
+  removePeer(peer: object): void
+  onIncomingStream(stream: Stream, connection: Connection): void
+  handleReceivedRpc(peer: object, rpc: object): Promise<void>
+  readonly seenCache: { readonly entries: Map<string, unknown>; put(id: string): boolean }
+  readonly score: {
+    addIP(peer: PeerName, address: string): void
+    removePeer(peer: PeerName): void
+    readonly scoreCache: Map<PeerName, unknown>
+    readonly deliveryRecords: {
+      readonly records: Map<string, unknown>
+      readonly queue: { shift(): { readonly msgId: string } }
+      ensureRecord(id: string): unknown
+    }
+  }
+}
+
+/** Lets only present peers make entries, and removes those that gossipsub would leave behind. */
+export function forgetLeavers(pubsub: Tables): void {
+  const { peers, score } = pubsub
+  assert(peers instanceof Map && score.scoreCache instanceof Map, 'gossipsub keeps peers and scores in maps')
+  // Libp2p tells gossipsub only about peers that list its protocol, and a peer can withdraw that.
+  pubsub.components.events.addEventListener('peer:disconnect', (event) =>
+    pubsub.removePeer((event as CustomEvent<object>).detail),
+  )
+  const take = pubsub.onIncomingStream.bind(pubsub)
+  pubsub.onIncomingStream = (stream, connection) => {
+    if (connection.status === 'open') take(stream, connection)
+    else stream.abort(new NetworkError('unreachable', 'the connection has ended'))
+  }
+  // The reader of frames checks this too, but the peer can be removed before the frame gets here.
+  const handle = pubsub.handleReceivedRpc.bind(pubsub)
+  pubsub.handleReceivedRpc = async (peer, rpc) => {
+    if (peers.has(String(peer))) await handle(peer, rpc)
+  }
+  const remove = score.removePeer.bind(score)
+  score.removePeer = (peer) => {
+    remove(peer)
+    score.scoreCache.delete(peer)
+  }
+  // Addresses do not count in our scores, and gossipsub would keep the old one of a peer that comes back.
+  score.addIP = () => undefined
+}
+
+/** Drops the oldest entries of the tables that outlast a message. */
+export function capMessageTables({ seenCache, score: { deliveryRecords } }: Tables): void {
+  const { records, queue } = deliveryRecords
+  assert(records instanceof Map && typeof queue.shift === 'function', 'gossipsub queues its delivery records')
+  const ensure = deliveryRecords.ensureRecord.bind(deliveryRecords)
+  deliveryRecords.ensureRecord = (id) => {
+    const record = ensure(id)
+    if (records.size > MAX_DELIVERY_RECORDS) records.delete(queue.shift().msgId)
+    return record
+  }
+  const { entries } = seenCache
+  const put = seenCache.put.bind(seenCache)
+  seenCache.put = (id) => {
+    if (entries.size < MAX_SEEN_IDS) return put(id)
+    // A tenth goes at once, because each search for the oldest key of a map passes the deleted ones.
+    for (const oldest of entries.keys()) {
+      if (entries.size <= 0.9 * MAX_SEEN_IDS) break
+      entries.delete(oldest)
+    }
+    return put(id)
+  }
+}

@@ -1,0 +1,68 @@
+/**
+ * The Noise handshake, for Ed25519 keys only. libp2p decodes a peer's key before it checks the signature, and a
+ * malformed RSA key of 25 bytes makes its decoder fill gigabytes. So the key's form is checked first.
+ */
+import { noise } from '@chainsafe/libp2p-noise'
+import { assert } from '../../core/base/index.ts'
+import { NetworkError } from '../types.ts'
+
+/** The protobuf of a public key begins with the type Ed25519 and the length 32. */
+const KEY_PREFIX = [0x08, 0x01, 0x12, 0x20]
+const KEY_BYTES = 36
+const SIGNATURE_BYTES = 64
+/** The tags of the payload's fields, in their order. The extensions are optional. */
+const TAGS = { key: 0x0a, signature: 0x12, extensions: 0x22 }
+/** A protobuf writes a length below this in one byte. */
+const ONE_BYTE_LENGTH = 128
+/** In the pattern XX, each side decrypts the other's static key, and then its payload. */
+const PAYLOAD_DECRYPTION = 2
+
+/** The member of the library's encrypter that it reads once for each handshake. */
+interface Crypto {
+  decrypt(...values: unknown[]): { subarray(): Uint8Array }
+}
+
+/** Whether bytes are the protobuf of an Ed25519 public key, and nothing else. */
+export function isEd25519Key(bytes: Uint8Array): boolean {
+  return bytes.length === KEY_BYTES && KEY_PREFIX.every((byte, i) => bytes[i] === byte)
+}
+
+/** Returns libp2p's encrypter, which ends a handshake whose payload has another form than ours. */
+export function strictNoise(): ReturnType<typeof noise> {
+  return (components) => {
+    const encrypter = noise()(components)
+    const { crypto } = encrypter as unknown as { readonly crypto: Crypto }
+    assert(typeof crypto?.decrypt === 'function', 'the encrypter has a member that decrypts')
+    return Object.defineProperty(encrypter, 'crypto', { get: () => checkingPayload(crypto) })
+  }
+}
+
+function checkingPayload(crypto: Crypto): Crypto {
+  let decryptions = 0
+  const decrypt: Crypto['decrypt'] = (...values) => {
+    const plain = crypto.decrypt(...values)
+    if (++decryptions === PAYLOAD_DECRYPTION && !isPlainPayload(plain.subarray()))
+      throw new NetworkError('malformed', 'the handshake has no Ed25519 key')
+    return plain
+  }
+  return { ...crypto, decrypt }
+}
+
+/** Each field may occur only once, because a later key would replace the first. */
+function isPlainPayload(payload: Uint8Array): boolean {
+  const key = fieldAt(payload, 0, TAGS.key)
+  if (key === undefined || !isEd25519Key(key)) return false
+  const signatureAt = 2 + KEY_BYTES
+  if (fieldAt(payload, signatureAt, TAGS.signature)?.length !== SIGNATURE_BYTES) return false
+  const extensionsAt = signatureAt + 2 + SIGNATURE_BYTES
+  if (payload.length === extensionsAt) return true
+  return fieldAt(payload, extensionsAt, TAGS.extensions)?.length === payload.length - extensionsAt - 2
+}
+
+/** The content of a short field; undefined if another tag stands there, or the field is cut off. */
+function fieldAt(payload: Uint8Array, at: number, tag: number): Uint8Array | undefined {
+  const length = payload[at + 1] ?? ONE_BYTE_LENGTH
+  const end = at + 2 + length
+  const isWhole = payload[at] === tag && length < ONE_BYTE_LENGTH && end <= payload.length
+  return isWhole ? payload.subarray(at + 2, end) : undefined
+}

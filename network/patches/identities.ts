@@ -1,0 +1,32 @@
+/**
+ * Cuts a peer's identity down before libp2p decodes it. The library writes peer ids in base58, which takes
+ * quadratic time: one address of 8,000 bytes would block the thread for 0.4 seconds.
+ */
+import type { Identify } from '@libp2p/identify'
+import { assert } from '../../core/base/index.ts'
+import { MAX_ADDRESSES_PER_PEER } from '../limits.ts'
+import { MAX_REPORTED_ADDRESS_BYTES } from '../wire-limits.ts'
+import { isEd25519Key } from './handshake.ts'
+
+/** The fields of an identity that hosts use. */
+interface Identity {
+  readonly publicKey?: Uint8Array | undefined
+  readonly listenAddrs: readonly Uint8Array[]
+  readonly protocols: readonly string[]
+}
+
+/** Makes the service drop unused fields, such as signed records and observed addresses, and unsafe ones. */
+export function limitIdentities(service: Identify): void {
+  const inside = service as unknown as { _identify(...values: unknown[]): Promise<Identity> }
+  assert(typeof inside._identify === 'function', 'the identify service has a method that reads the answer')
+  const read = inside._identify.bind(inside)
+  const isShort = (bytes: Uint8Array): boolean => bytes.length <= MAX_REPORTED_ADDRESS_BYTES
+  inside._identify = async (...values) => {
+    const { publicKey, listenAddrs, protocols } = await read(...values)
+    return {
+      publicKey: publicKey && isEd25519Key(publicKey) ? publicKey : undefined,
+      listenAddrs: listenAddrs.slice(0, MAX_ADDRESSES_PER_PEER).filter(isShort),
+      protocols,
+    }
+  }
+}

@@ -1,0 +1,67 @@
+/**
+ * Has each kept peer's copy of a consensus message judged, until one copy is accepted.
+ *
+ * Gossipsub drops each later copy of a message, whatever the verdict on the first one. So a stranger or a
+ * faulty validator could deliver an honest vote first, have it ignored, and so hide it. This file relies on
+ * private members of gossipsub, and asserts them.
+ */
+import { assert, RecentMap } from '../../core/base/index.ts'
+import { MAX_KEPT_MESSAGE_IDS } from '../limits.ts'
+import type { IsKept, PeerName } from '../types.ts'
+
+/** Members of gossipsub's class that are missing from its published interface. */
+export interface Receiving {
+  validateReceivedMessage(
+    from: object,
+    message: { topic: string; data?: Uint8Array },
+  ): Promise<{ code: string; msgIdStr?: string }>
+  msgIdToStrFn(id: Uint8Array): string
+  readonly seenCache: { readonly entries: Map<string, unknown>; clear(): void }
+  /** The ids that we have published. They are kept as long as those in `seenCache`. */
+  readonly publishedMessageIds: { has(id: string): boolean; clear(): void }
+}
+
+export interface KeptCopies {
+  /** Notes that a message was accepted, so that its copies are dropped. Returns false if that was known. */
+  noteAccepted(id: string): boolean
+  /** Notes a message before this node publishes it. Gossipsub then sends it even if a peer was first. */
+  noteOwn(id: Uint8Array): void
+}
+
+/** Calls `onCopy` with each kept peer's first copy of a message on this topic that gossipsub drops. */
+export function hearKeptCopies(
+  pubsub: Receiving,
+  topic: string,
+  isKept: IsKept,
+  onCopy: (id: string, from: PeerName, payload: Uint8Array) => void,
+): KeptCopies {
+  assert(pubsub.seenCache.entries instanceof Map, 'gossipsub keeps the ids that it has seen in a map')
+  assert(typeof pubsub.publishedMessageIds.has === 'function', 'gossipsub keeps the ids of our messages')
+  const settled = new RecentMap<'accepted' | 'own'>(MAX_KEPT_MESSAGE_IDS)
+  const heard = new RecentMap<true>(MAX_KEPT_MESSAGE_IDS)
+  const validate = pubsub.validateReceivedMessage.bind(pubsub)
+  pubsub.validateReceivedMessage = (peer, message) => {
+    const validated = validate(peer, message)
+    if (message.topic !== topic) return validated
+    return validated.then((result) => {
+      const { code, msgIdStr: id } = result
+      const from = String(peer)
+      if (code !== 'duplicate' || id === undefined || settled.has(id) || !isKept(from)) return result
+      if (!heard.has(`${id} ${from}`)) onCopy(id, from, message.data ?? new Uint8Array())
+      heard.set(`${id} ${from}`, true)
+      return result
+    })
+  }
+  return {
+    noteAccepted: (id) => {
+      if (settled.has(id)) return false
+      settled.set(id, 'accepted')
+      return true
+    },
+    noteOwn: (bytes) => {
+      const id = pubsub.msgIdToStrFn(bytes)
+      if (!pubsub.publishedMessageIds.has(id)) pubsub.seenCache.entries.delete(id)
+      settled.set(id, 'own')
+    },
+  }
+}

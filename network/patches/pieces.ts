@@ -1,0 +1,50 @@
+/**
+ * Keeps the lists of received bytes short, however the sender cuts them.
+ *
+ * Every layer of libp2p collects bytes in a `Uint8ArrayList`, with one array a piece. A piece of one byte
+ * costs a hundred bytes of memory, and removing n pieces takes n * n steps. Most of these lists are hidden in
+ * closures, so this file changes their class. A list keeps its bytes, and a short list also keeps its pieces.
+ */
+import { assert, concatAll } from '../../core/base/index.ts'
+import { MERGED_PIECE_BYTES, UNMERGED_PIECES } from '../wire-limits.ts'
+
+/** Members of the library's class. `bufs` is missing from its published interface. */
+interface List {
+  readonly bufs: Uint8Array[]
+  appendAll(this: List, added: readonly unknown[]): void
+}
+
+const changed = new WeakSet<List>()
+
+/** Makes all lists of the same class merge small pieces. An installation has several copies of the class. */
+export function mergePiecesOfClass(sample: object): void {
+  const prototype: List = Object.getPrototypeOf(sample)
+  if (changed.has(prototype)) return
+  const { appendAll } = prototype
+  assert(Array.isArray((sample as List).bufs), 'a list of bytes has an array of pieces')
+  assert(typeof appendAll === 'function', 'a list of bytes has a method that appends pieces')
+  changed.add(prototype)
+  prototype.appendAll = function (added) {
+    const firstNew = Math.max(this.bufs.length, UNMERGED_PIECES)
+    appendAll.call(this, added)
+    if (this.bufs.length <= firstNew) return
+    for (const piece of this.bufs.splice(firstNew)) pushMerged(this.bufs, piece)
+  }
+}
+
+/** Merges only with pieces of at most twice the size, so that each byte is copied fewer than 30 times. */
+function pushMerged(pieces: Uint8Array[], piece: Uint8Array): void {
+  let start = pieces.length
+  let size = piece.length
+  for (; start > UNMERGED_PIECES; start--) {
+    const before = pieces[start - 1]!.length
+    if (before > 2 * size || before + size > MERGED_PIECE_BYTES) break
+    size += before
+  }
+  pieces.push(start === pieces.length ? unpinned(piece) : concatAll([...pieces.splice(start), piece]))
+}
+
+/** Returns the piece, or a copy if the piece would keep a much larger buffer alive. */
+export function unpinned(piece: Uint8Array): Uint8Array {
+  return 2 * piece.length < piece.buffer.byteLength ? new Uint8Array(piece) : piece
+}

@@ -1,0 +1,96 @@
+/** Leads the batches of transactions that gossipsub publishes or forwards through an outbox for each peer (`outbox.ts`), so that votes go ahead of them. */
+import { remembered } from '../../core/base/index.ts'
+import { Outbox, type Parcel } from '../gossip/outbox.ts'
+import { ANNOUNCED_BYTES } from '../limits.ts'
+import { monotonic } from '../tuning.ts'
+import type { PeerName } from '../types.ts'
+
+interface Message {
+  readonly topic: string
+  readonly data: Uint8Array
+}
+
+/** What gossipsub sends at once. */
+interface Rpc {
+  readonly messages: readonly Message[]
+  readonly control?: unknown
+}
+
+/** Members of gossipsub's class that are missing from its published interface. */
+export interface Sending {
+  readonly streamsOutbound: ReadonlyMap<PeerName, OutboundStream>
+  /** The ids of the messages that each peer has, by its own word. */
+  readonly idontwants: ReadonlyMap<PeerName, ReadonlyMap<string, unknown>>
+  readonly components: { readonly connectionManager: { getConnections(): readonly Connection[] } }
+  msgIdFn(message: Message): Uint8Array
+  msgIdToStrFn(id: Uint8Array): string
+  /** Publishes. */
+  sendRpcInBatch(peers: ReadonlySet<PeerName>, rpc: Rpc): void
+  /** Forwards, or answers with `control`. */
+  sendRpc(peer: PeerName, rpc: Rpc): boolean
+}
+
+interface OutboundStream {
+  readonly rawStream: object
+}
+
+interface Connection {
+  readonly streams: readonly object[]
+  readonly muxer: Muxer
+}
+
+interface Muxer {
+  readonly activePing: unknown
+  /** Joins the ping that is under way, if there is one. */
+  ping(): Promise<unknown>
+}
+
+/** Changes how a gossipsub service sends the messages of a topic. */
+export function sendVotesFirst(pubsub: Sending, topic: string): void {
+  const send = pubsub.sendRpc.bind(pubsub)
+  const sendToAll = pubsub.sendRpcInBatch.bind(pubsub)
+  const idOf = (message: Message): string => pubsub.msgIdToStrFn(pubsub.msgIdFn(message))
+  const outboxOf = remembered(({ rawStream }: OutboundStream) => {
+    const connections = pubsub.components.connectionManager.getConnections()
+    const connection = connections.find(({ streams }) => streams.includes(rawStream))
+    const ping = async (): Promise<unknown> => connection && pingAnew(connection.muxer)
+    return new Outbox({ ping, now: monotonic, setTimer: backgroundTimer })
+  })
+  const batchIn = ({ messages, control }: Rpc): Message | undefined =>
+    control === undefined && messages.length === 1 && messages[0]!.topic === topic ? messages[0] : undefined
+  const parcelOf = (peer: PeerName, rpc: Rpc, batch: Message): Parcel => ({
+    bytes: batch.data.length,
+    // A copy, because gossipsub adds its notes for one peer to it.
+    send: () => pubsub.idontwants.get(peer)?.has(idOf(batch)) !== true && send(peer, { ...rpc }),
+  })
+
+  pubsub.sendRpcInBatch = (peers, rpc) => {
+    const batch = batchIn(rpc)
+    if (batch === undefined) return sendToAll(peers, rpc)
+    for (const peer of peers) {
+      const stream = pubsub.streamsOutbound.get(peer)
+      if (stream !== undefined) outboxOf(stream).publish(parcelOf(peer, rpc, batch))
+    }
+  }
+  pubsub.sendRpc = (peer, rpc) => {
+    const batch = batchIn(rpc)
+    const stream = pubsub.streamsOutbound.get(peer)
+    // Peers do not say that they have a small batch, so waiting would gain nothing.
+    if (batch === undefined || batch.data.length < ANNOUNCED_BYTES || stream === undefined)
+      return send(peer, rpc)
+    outboxOf(stream).forward(parcelOf(peer, rpc, batch))
+    return true
+  }
+}
+
+/** Waits for a ping of its own. One that yamux sent earlier would confirm too much, and seem too fast. */
+async function pingAnew(muxer: Muxer): Promise<void> {
+  while (muxer.activePing !== undefined) await muxer.ping()
+  await muxer.ping()
+}
+
+/** A timer that does not keep the process of a stopped host alive. */
+function backgroundTimer(afterMs: number, callback: () => void): { cancel(): void } {
+  const timer = setTimeout(callback, afterMs).unref()
+  return { cancel: () => clearTimeout(timer) }
+}

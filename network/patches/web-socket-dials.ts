@@ -1,0 +1,72 @@
+/**
+ * Dials WebSockets in Node.js with the package ws, and with the limits of the listener. libp2p would use Node's
+ * own client, which inflates and keeps messages of any size, cannot be cut, and throws on a wrong header.
+ */
+import { once } from 'node:events'
+import type { ClientRequest } from 'node:http'
+import type { Multiaddr } from '@multiformats/multiaddr'
+import { multiaddrToUri } from '@multiformats/multiaddr-to-uri'
+import { WebSocket } from 'ws'
+import { assert } from '../../core/base/index.ts'
+import { CLOSE_TIMEOUT_MS, MAX_WEBSOCKET_FRAME_BYTES } from '../limits.ts'
+import { MAX_UPGRADE_BYTES, MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from '../wire-limits.ts'
+
+const OPTIONS = {
+  perMessageDeflate: false,
+  maxPayload: MAX_WEBSOCKET_FRAME_BYTES,
+  maxFragments: MAX_WEBSOCKET_FRAGMENTS,
+  maxBufferedChunks: MAX_WEBSOCKET_READS,
+  closeTimeout: CLOSE_TIMEOUT_MS,
+  finishRequest: sendWithLimit,
+}
+
+/** Sends the request, and ends it if the answer never does. Node.js would parse interim answers without end. */
+function sendWithLimit(request: ClientRequest): void {
+  request.once('socket', (socket) => {
+    const count = (): void => {
+      if (socket.bytesRead > MAX_UPGRADE_BYTES) request.destroy(new Error('the answer is too long'))
+    }
+    request.once('upgrade', () => socket.off('data', count))
+    socket.on('data', count)
+  })
+  request.end()
+}
+
+interface Dialling {
+  readonly signal: AbortSignal
+  /** The socket of this dial, once there is one. */
+  opened?: WebSocket
+}
+
+/** Members of the package's transport. `dial` hands its options on to `_connect`. */
+interface Inside {
+  dial(address: Multiaddr, options: Dialling): Promise<unknown>
+  _connect(address: Multiaddr, options: Dialling): Promise<WebSocket>
+}
+
+/** Changes how a WebSocket transport dials. */
+export function dialWithLimits(transport: object): void {
+  const inside = transport as Inside
+  assert(typeof inside._connect === 'function', 'a WebSocket transport has a method that opens a socket')
+  inside._connect = async (address, options) => {
+    options.signal.throwIfAborted()
+    const socket = new WebSocket(multiaddrToUri(address), OPTIONS)
+    options.opened = socket
+    socket.binaryType = 'arraybuffer'
+    // After an error the socket closes itself. Without a listener, the error would end the process.
+    socket.on('error', () => undefined)
+    await once(socket, 'open', { signal: options.signal })
+    return socket
+  }
+  const dial = inside.dial.bind(inside)
+  inside.dial = async (address, options) => {
+    const own: Dialling = { ...options }
+    try {
+      return await dial(address, own)
+    } catch (error) {
+      // The package leaves the socket of a failed handshake open.
+      own.opened?.terminate()
+      throw error
+    }
+  }
+}

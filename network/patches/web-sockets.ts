@@ -1,0 +1,99 @@
+/**
+ * WebSockets in Node.js, with limits for received data. The package sets none. It accepts frames of up to 100 MiB from anyone, the default of the
+ * library that it uses. An invalid frame ends the whole process, because the package does not listen for the error. And it keeps sockets that
+ * never become a WebSocket, in any number.
+ */
+import type { Server as HttpServer, ServerResponse } from 'node:http'
+import type { Server, Socket } from 'node:net'
+import type { Duplex } from 'node:stream'
+import { webSockets } from '@libp2p/websockets'
+import { assert } from '../../core/base/index.ts'
+import type { Transports } from '../hosts/libp2p-node.ts'
+import { guardHttp } from '../http/guard.ts'
+import {
+  CLOSE_TIMEOUT_MS,
+  MAX_WEBSOCKET_FRAME_BYTES,
+  MAX_WEBSOCKET_SOCKETS,
+  UPGRADE_TIMEOUT_MS,
+} from '../limits.ts'
+import { MAX_UPGRADE_BYTES, MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from '../wire-limits.ts'
+import { dialWithLimits } from './web-socket-dials.ts'
+
+type Transport = ReturnType<Transports[number]>
+type Listener = ReturnType<Transport['createListener']>
+
+/** Members of the package's listener that are missing from its published interface. */
+interface Inside {
+  readonly server: Server
+  /** `listen` makes one of these two, which parses the requests of `server`. */
+  readonly http?: HttpServer
+  readonly https?: HttpServer
+  httpRequestHandler(request: unknown, response: ServerResponse): void
+  readonly wsServer: {
+    readonly options: Record<'maxPayload' | 'maxFragments' | 'maxBufferedChunks' | 'closeTimeout', number>
+    handleUpgrade: (request: unknown, socket: Duplex, head: Uint8Array, take: Take) => void
+  }
+}
+type Take = (socket: { on(event: 'error', listener: () => void): void }, request: unknown) => void
+
+/** `upgradeMs` is the time in which a socket must become a WebSocket. */
+export function limitedWebSockets(upgradeMs: number = UPGRADE_TIMEOUT_MS): Transports[number] {
+  const create = webSockets()
+  return (components) => {
+    const transport = create(components)
+    const listenerOf = transport.createListener.bind(transport)
+    transport.createListener = (options) => limited(listenerOf(options), upgradeMs)
+    dialWithLimits(transport)
+    return transport
+  }
+}
+
+function limited(listener: Listener, upgradeMs: number): Listener {
+  const inside = listener as unknown as Inside
+  const { server, wsServer } = inside
+  assert(typeof wsServer?.options?.maxPayload === 'number', 'a WebSocket listener has the server of ws')
+  wsServer.options.maxPayload = MAX_WEBSOCKET_FRAME_BYTES
+  assert(typeof wsServer.options.maxBufferedChunks === 'number', 'ws limits the pieces of a message')
+  wsServer.options.maxFragments = MAX_WEBSOCKET_FRAGMENTS
+  wsServer.options.maxBufferedChunks = MAX_WEBSOCKET_READS
+  // A refused WebSocket is read without limits until it has closed.
+  wsServer.options.closeTimeout = CLOSE_TIMEOUT_MS
+  // A request that is no upgrade, such as a proxy's health check, gets one answer.
+  const refuse = inside.httpRequestHandler.bind(inside)
+  inside.httpRequestHandler = (request, response) =>
+    refuse(request, response.setHeader('connection', 'close'))
+  const upgraded = new WeakSet<Duplex>()
+  const upgrade = wsServer.handleUpgrade.bind(wsServer)
+  wsServer.handleUpgrade = (request, socket, head, take) =>
+    upgrade(request, socket, head, (webSocket, from) => {
+      // After an error the socket closes itself. Without a listener, the error would end the process.
+      webSocket.on('error', () => undefined)
+      upgraded.add(socket)
+      take(webSocket, from)
+    })
+  const listen = listener.listen.bind(listener)
+  listener.listen = async (address) => {
+    await listen(address)
+    const http = inside.http ?? inside.https
+    assert(http !== undefined, 'a WebSocket listener has an HTTP server')
+    guardHttp(http, MAX_WEBSOCKET_SOCKETS, server)
+    inside.http?.on('connection', limitHead)
+  }
+  server.on('connection', (socket) => {
+    const timer = setTimeout(() => {
+      if (!upgraded.has(socket)) socket.destroy(new Error('the other side opens no WebSocket'))
+    }, upgradeMs)
+    socket.once('close', () => clearTimeout(timer))
+  })
+  return listener
+}
+
+/** Ends a socket whose request never ends. Node.js does not count empty lines and spaces as headers. */
+function limitHead(socket: Socket & { readonly parser?: unknown }): void {
+  const count = (): void => {
+    // Node.js takes the parser away at an upgrade.
+    if (!socket.parser) socket.off('data', count)
+    else if (socket.bytesRead > MAX_UPGRADE_BYTES) socket.destroy()
+  }
+  socket.on('data', count)
+}

@@ -1,0 +1,139 @@
+/**
+ * Shares the thread between connections. Node.js hands over up to 2 MiB of a socket at once, which may be
+ * 170,000 frames. Here a connection that has caused TURN_WORK stops reading and waits in a line, which slows
+ * its sender down. Hosts take turns, because one of them may have hundreds of connections.
+ * The standard WebSocket of browsers cannot pause, so a page never waits.
+ */
+import type { MessageStream } from '@libp2p/interface'
+import type { Multiaddr } from '@multiformats/multiaddr'
+import { assert } from '../../core/base/index.ts'
+import { CLOSE_TIMEOUT_MS } from '../limits.ts'
+import { hostOf } from '../peers/room.ts'
+import { NetworkError } from '../types.ts'
+import { CONNECTIONS_PER_TURN, MAX_CONNECTION_REPLIES, TURN_WORK } from '../wire-limits.ts'
+import { mergePiecesOfClass } from './pieces.ts'
+
+/** Members of a transport's connection that are missing from the published interface. */
+interface Inside {
+  readonly remoteAddr: Multiaddr
+  readonly readBuffer: object
+  readonly socket?: Socket
+  readonly websocket?: Socket
+  onData(data: Uint8Array): void
+  sendReset(): void
+}
+
+/** A socket of TCP, of the package ws or of a browser. */
+interface Socket {
+  readonly bufferedAmount?: number
+  pause?(): void
+  resume?(): void
+  on?(event: 'ping' | 'pong' | 'end' | 'close', listener: () => void): void
+  destroy?(): void
+  terminate?(): void
+  close?(): void
+}
+
+/** The connection of a transport, as the multiplexer sees it. */
+export interface Wire {
+  isWaiting(): boolean
+  spend(work: number): void
+  unsentBytes(): number
+  /** Ends the limits for setting up. `onTurn` is called after each wait, before the socket is read again. */
+  establish(onTurn: () => void): void
+}
+
+const wires = new WeakMap<object, Wire>()
+/** The waiting connections of each host. The host that was served last comes last. */
+const lines = new Map<string, (() => void)[]>()
+
+/** The wire of a connection that has passed {@link paced}. */
+export function wireOf(connection: object): Wire {
+  const wire = wires.get(connection)
+  assert(wire !== undefined, 'each connection is paced from its start')
+  return wire
+}
+
+/** Changes the connection of a transport before its handshake, and returns it. */
+export function paced<C extends MessageStream>(connection: C): C {
+  const inside = connection as unknown as Inside
+  const socket = inside.socket ?? inside.websocket
+  assert(socket !== undefined, 'a connection has a socket')
+  assert(typeof inside.onData === 'function', 'a connection has a method that takes bytes')
+  mergePiecesOfClass(inside.readBuffer)
+  const host = hostOf(inside.remoteAddr)
+  let work = 0
+  let isWaiting = false
+  let onTurn: (() => void) | undefined
+  const goOn = (): void => {
+    work = 0
+    isWaiting = false
+    onTurn?.()
+    if (!isWaiting) socket.resume?.()
+  }
+  const spend = (more: number): void => {
+    work += more
+    if (work < TURN_WORK || isWaiting || socket.pause === undefined) return
+    isWaiting = true
+    socket.pause()
+    if (lines.size === 0) setImmediate(nextTurn)
+    const line = lines.get(host) ?? []
+    line.push(goOn)
+    lines.set(host, line)
+  }
+  const take = inside.onData.bind(inside)
+  inside.onData = (data) => {
+    take(data)
+    // The frames of the handshake are not counted, so each two bytes count as a frame.
+    spend(onTurn === undefined ? 1 + data.byteLength / 2 : 1)
+  }
+  if (socket === inside.websocket) {
+    for (const event of ['ping', 'pong'] as const) socket.on?.(event, () => spend(1))
+    // The library closes with a code that is not allowed, so the socket would stay open.
+    inside.sendReset = () => (socket.terminate ?? socket.close)?.call(socket)
+  } else cutAfterEnd(socket)
+  limitReplies(connection, MAX_CONNECTION_REPLIES, () => onTurn !== undefined)
+  wires.set(connection, {
+    isWaiting: () => isWaiting,
+    spend,
+    unsentBytes: () => connection.writeBufferLength + (socket.bufferedAmount ?? 0),
+    establish: (listener) => {
+      onTurn = listener
+    },
+  })
+  return connection
+}
+
+/**
+ * Destroys a TCP socket soon after the peer has closed its half. libp2p then forgets the connection. If the
+ * peer does not read, the socket and its unsent data would stay for good, outside all limits.
+ */
+function cutAfterEnd(socket: Socket): void {
+  socket.on?.('end', () => {
+    const timer = setTimeout(() => socket.destroy?.(), CLOSE_TIMEOUT_MS)
+    socket.on?.('close', () => clearTimeout(timer))
+  })
+}
+
+function nextTurn(): void {
+  const turns: (() => void)[] = []
+  // The loop also visits a host that it has put back.
+  for (const [host, line] of lines) {
+    lines.delete(host)
+    turns.push(line.shift()!)
+    if (line.length > 0) lines.set(host, line)
+    if (turns.length === CONNECTIONS_PER_TURN) break
+  }
+  if (lines.size > 0) setImmediate(nextTurn)
+  for (const goOn of turns) goOn()
+}
+
+/** Ends a negotiation that needs too many replies. Multistream-select would answer all proposals. */
+export function limitReplies(stream: MessageStream, max: number, isAgreed: () => boolean): void {
+  const send = stream.send.bind(stream)
+  let replies = 0
+  stream.send = (data) => {
+    if (!isAgreed() && ++replies > max) throw new NetworkError('too-large', 'too many proposals of protocols')
+    return send(data)
+  }
+}

@@ -1,0 +1,40 @@
+/**
+ * The known addresses of peers: those of kept peers, and those that answered a dial. Only the latter are limited, and
+ * a full book forgets the oldest peer. A kept address is never pushed out, because a cheat can list many addresses
+ * under an honest peer's id. Addresses that peers report are not in the book.
+ */
+
+import { MAX_ADDRESSES_PER_PEER, MAX_KNOWN_PEERS } from '../limits.ts'
+import type { PeerName } from '../types.ts'
+import { peerAt } from './addresses.ts'
+
+export interface AddressBook {
+  add(peer: PeerName, address: string): void
+  /** Replaces the kept addresses and returns their peers. Throws and changes nothing if one is malformed. */
+  keep(addresses: readonly string[]): ReadonlySet<PeerName>
+  /** The addresses of a peer: those that answered, newest first, and then the kept ones in their order. */
+  of(peer: PeerName): readonly string[]
+}
+
+export function createAddressBook(maxPeers: number = MAX_KNOWN_PEERS): AddressBook {
+  const book = new Map<PeerName, readonly string[]>()
+  let kept = new Map<PeerName, readonly string[]>()
+  return {
+    keep: (addresses) => {
+      const next = new Map<PeerName, readonly string[]>()
+      for (const address of addresses) {
+        const peer = peerAt(address)
+        next.set(peer, [...(next.get(peer) ?? []), address])
+      }
+      kept = next
+      return new Set(next.keys())
+    },
+    add: (peer, address) => {
+      const others = (book.get(peer) ?? []).filter((known) => known !== address)
+      book.delete(peer)
+      book.set(peer, [address, ...others].slice(0, MAX_ADDRESSES_PER_PEER))
+      if (book.size > maxPeers) book.delete(book.keys().next().value!)
+    },
+    of: (peer) => [...new Set([...(book.get(peer) ?? []), ...(kept.get(peer) ?? [])])],
+  }
+}

@@ -1,0 +1,97 @@
+/** Parses multiaddrs and peer ids. */
+import type { PeerId } from '@libp2p/interface'
+import { peerIdFromString } from '@libp2p/peer-id'
+import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
+import { NetworkError, type PeerName } from '../types.ts'
+
+/** Parses a multiaddr. Throws a NetworkError if it is invalid. */
+export function parseAddress(address: string): Multiaddr {
+  try {
+    return multiaddr(address)
+  } catch (error) {
+    const hint = 'not a multiaddr such as /ip4/192.0.2.1/tcp/7000/p2p/PEER'
+    throw new NetworkError('malformed', `${address}: ${hint}`, error)
+  }
+}
+
+export function peerOf(address: Multiaddr): PeerName | undefined {
+  return address.getComponents().findLast(({ name }) => name === 'p2p')?.value
+}
+
+/** The peer id at the end of an address. Throws a NetworkError if the address is invalid or has no peer id. */
+export function peerAt(address: string): PeerName {
+  const peer = peerOf(parseAddress(address))
+  if (peer === undefined || toPeerId(peer) === undefined)
+    throw new NetworkError('malformed', `${address}: the address of a peer ends in /p2p/PEER`)
+  return peer
+}
+
+/** The names of the parts of an address that hosts dial: TCP or WebSockets on a host, or a name that lists those. */
+const DIALLED = /^(?:(?:ip6zone\/)?(?:ip[46]|dns[46]?)\/tcp(?:\/(?:tls|sni|wss?|http-path))*|dnsaddr)\/p2p$/
+
+/** The peer id of an address that hosts can dial, if it is written in the usual way. Otherwise undefined. */
+export function usablePeerAt(address: string): PeerName | undefined {
+  try {
+    const parts = multiaddr(address).getComponents()
+    const peer = toPeerId(parts.at(-1)?.value ?? '')?.toString()
+    const isUsable = DIALLED.test(parts.map(({ name }) => name).join('/')) && address.endsWith(`/p2p/${peer}`)
+    return isUsable ? peer : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** The addresses of one validator that hosts can dial. Only the first peer id counts, so that it is one peer. */
+export function usableAddresses(addresses: readonly string[]): readonly string[] {
+  const peers = addresses.map(usablePeerAt)
+  const first = peers.find((peer) => peer !== undefined)
+  return addresses.filter((_, i) => first !== undefined && peers[i] === first)
+}
+
+/** The address, with this peer id at its end if it has none. */
+export function withPeer(address: Multiaddr, peer: PeerName): string {
+  return peerOf(address) === undefined ? `${address}/p2p/${peer}` : `${address}`
+}
+
+export interface Socket {
+  readonly host: string
+  readonly port: number
+}
+
+/** The host and port of a listen address: TCP or WebSockets on an IP address. Undefined if a host could not listen there. */
+export function listenSocket(address: string): Socket | undefined {
+  try {
+    const components = multiaddr(address).getComponents()
+    const [host, port] = components
+    const form = components.map(({ name }) => name).join('/')
+    if (!/^ip[46]\/tcp(?:\/ws)?$/.test(form) || host?.value === undefined) return undefined
+    return { host: host.value, port: Number(port?.value) }
+  } catch {
+    return undefined
+  }
+}
+
+/** Whether an address uses WebSockets, encrypted or not. Browsers can dial no others. */
+export function isWebSocket(address: string): boolean {
+  try {
+    return multiaddr(address)
+      .getComponents()
+      .some(({ name }) => name === 'ws' || name === 'wss')
+  } catch {
+    return false
+  }
+}
+
+/** Removes WebSocket addresses, which suit Node.js less or not at all. If there are no others, returns all. */
+export function withoutWebSockets(addresses: readonly string[]): readonly string[] {
+  const others = addresses.filter((address) => !isWebSocket(address))
+  return others.length > 0 ? others : addresses
+}
+
+export function toPeerId(peer: PeerName): PeerId | undefined {
+  try {
+    return peerIdFromString(peer)
+  } catch {
+    return undefined
+  }
+}

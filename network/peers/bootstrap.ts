@@ -1,0 +1,31 @@
+/** Keeps a connection to a peer in the settings or the genesis file. Redials a lost one for ever, with growing waits. */
+import { CONNECTION_CHECK_MS, REDIAL_CAP_MS, REDIAL_FIRST_MS } from '../limits.ts'
+
+export interface Kept {
+  readonly isConnected: () => boolean
+  readonly dial: (signal: AbortSignal) => Promise<unknown>
+  /** Ends early, rejected or resolved, if the signal is aborted. */
+  readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>
+  /** Called once for each outage, not for each attempt. */
+  readonly onFailure: (error: unknown) => void
+}
+
+/** Runs until the signal is aborted. Never rejects. */
+export async function keepConnected(kept: Kept, signal: AbortSignal): Promise<void> {
+  let wait = REDIAL_FIRST_MS
+  let isReported = false
+  while (!signal.aborted) {
+    try {
+      if (!kept.isConnected()) await kept.dial(signal)
+      wait = REDIAL_FIRST_MS
+      isReported = false
+      await kept.sleep(CONNECTION_CHECK_MS, signal)
+    } catch (error) {
+      if (signal.aborted) return
+      if (!isReported) kept.onFailure(error)
+      isReported = true
+      await kept.sleep(wait, signal).catch(() => undefined)
+      wait = Math.min(2 * wait, REDIAL_CAP_MS)
+    }
+  }
+}

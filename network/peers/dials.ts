@@ -1,0 +1,49 @@
+/**
+ * Dials one address, whatever other dials do. libp2p's own queue joins all dials with the same peer id and tries their
+ * addresses in turn, so a silent address that a cheat lists under an honest peer's id would use up that peer's time.
+ * The key exchange checks the peer id, so no connection arises if another peer answers there.
+ */
+import type { Connection } from '@libp2p/interface'
+import type { Multiaddr } from '@multiformats/multiaddr'
+import { createDeadline, orAborted } from '../deadline.ts'
+import type { Node } from '../hosts/libp2p-node.ts'
+import { DIAL_TIMEOUT_MS } from '../limits.ts'
+import { peerOf } from './addresses.ts'
+
+export type Dial = (target: Multiaddr, signal: AbortSignal) => Promise<Connection>
+
+interface Attempt {
+  readonly connection: Promise<Connection>
+  readonly cancel: AbortController
+  callers: number
+}
+
+/** Callers that dial the same address at once share one attempt, which ends when the last of them gives up. */
+export function createDial({ libp2p, direct }: Node): Dial {
+  const attempts = new Map<string, Attempt>()
+  const begin = (target: Multiaddr): Attempt => {
+    const cancel = new AbortController()
+    const deadline = createDeadline(DIAL_TIMEOUT_MS, `${target}`, cancel.signal)
+    const connection = direct.dial(target, { signal: deadline.signal }).finally(() => deadline.stop())
+    connection.catch(() => undefined)
+    return { connection, cancel, callers: 0 }
+  }
+  return async (target, signal) => {
+    signal.throwIfAborted()
+    const address = `${target}`
+    // Only libp2p's queue resolves /dnsaddr, and finds duplicate connections to an address without a peer id.
+    if (peerOf(target) === undefined || address.startsWith('/dnsaddr/'))
+      return libp2p.dial(target, { signal })
+    const attempt = attempts.get(address) ?? begin(target)
+    attempts.set(address, attempt)
+    attempt.callers++
+    try {
+      return await orAborted(attempt.connection, signal)
+    } finally {
+      if (--attempt.callers === 0) {
+        attempts.delete(address)
+        if (signal.aborted) attempt.cancel.abort(signal.reason)
+      }
+    }
+  }
+}

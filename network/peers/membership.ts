@@ -1,0 +1,280 @@
+/**
+ * The connected peers. Every new connection must identify as a member of the same network, otherwise it is closed; the name of the identify
+ * protocol contains the network id. Peers that scores.ts denies are refused. A connection whose gossip stream broke is closed and opened
+ * again, because gossipsub does not reopen a stream by itself. Silent peers are disconnected (pings.ts), and idle ones too if there are too many
+ * connections (room.ts).
+ */
+import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
+import type { Multiaddr } from '@multiformats/multiaddr'
+import { abortedBy, createDeadline, orAborted, sleep } from '../deadline.ts'
+import { dialError } from '../errors.ts'
+import type { Libp2pOptions } from '../hosts/host.ts'
+import type { Node } from '../hosts/libp2p-node.ts'
+import * as limits from '../limits.ts'
+import { PROTOCOL_LIMITS } from '../protocols.ts'
+import { monotonic, type Tuning } from '../tuning.ts'
+import { NetworkError, type Peer, type PeerName } from '../types.ts'
+import type { AddressBook } from './address-book.ts'
+import { parseAddress, peerAt, peerOf, toPeerId, usablePeerAt, withPeer } from './addresses.ts'
+import { createDial, type Dial } from './dials.ts'
+import { firstAnswer } from './first-answer.ts'
+import { firstToLeave, hostOf, isOpen } from './room.ts'
+import type { Scores } from './scores.ts'
+
+export interface MembershipOptions {
+  readonly node: Node
+  readonly scores: Scores
+  readonly book: AddressBook
+  /** Whether the connection to a peer is kept even if there are too many connections. */
+  readonly isImportant: (peer: PeerName) => boolean
+  readonly stopping: AbortSignal
+  readonly gossipCheckMs: number
+  readonly tuning: Tuning | undefined
+  readonly log: NonNullable<Libp2pOptions['log']>
+}
+
+export class Membership {
+  readonly #options: MembershipOptions
+  readonly #dial: Dial
+  readonly #identities = new WeakMap<Connection, Promise<IdentifyResult>>()
+  readonly #members = new Map<PeerName, { readonly peer: Peer; readonly identity: IdentifyResult }>()
+  /** When each connected peer was last useful, for room.ts. */
+  readonly #usedAt = new Map<PeerName, number>()
+  readonly #leaving = new WeakSet<Connection>()
+
+  constructor(options: MembershipOptions) {
+    this.#options = options
+    this.#dial = createDial(options.node)
+    const { libp2p } = options.node
+    libp2p.addEventListener('connection:open', ({ detail }) => {
+      // libp2p reports no end of a connection that has ended with its handshake.
+      if (detail.status === 'open') this.#usedAt.set(detail.remotePeer.toString(), monotonic())
+      // libp2p lists the connection only after it has sent this event to all listeners.
+      queueMicrotask(() => this.#makeRoom())
+      this.#identify(detail).catch(() => undefined)
+    })
+    libp2p.addEventListener('peer:disconnect', ({ detail }) => this.#onDisconnect(detail))
+  }
+
+  has(peer: PeerName): boolean {
+    return this.#members.has(peer)
+  }
+
+  peers(): readonly Peer[] {
+    return [...this.#members.values()].map(({ peer }) => peer)
+  }
+
+  clear(): void {
+    this.#members.clear()
+  }
+
+  /** Records that a peer was useful just now: it asked, answered, or sent new gossip. */
+  wasOfUse(peer: PeerName): void {
+    if (this.#usedAt.has(peer)) this.#usedAt.set(peer, monotonic())
+  }
+
+  endSilent(connection: Connection): void {
+    this.#options.log('peer is silent, closing', { peer: connection.remotePeer.toString() }, 'debug')
+    hangUp(connection, 'the peer is silent')
+  }
+
+  drop(peer: PeerName): void {
+    this.#forget(peer)
+    for (const connection of this.#connectionsTo(peer)) hangUp(connection, 'the peer is let go')
+  }
+
+  /** Updates in libp2p whether a peer is important, which may have changed. */
+  weigh(peer: PeerName): void {
+    const { node, isImportant } = this.#options
+    const id = toPeerId(peer)
+    if (id === undefined) return
+    const tags = { important: isImportant(peer) ? { value: 100 } : undefined }
+    node.libp2p.peerStore.merge(id, { tags }).catch(() => undefined)
+  }
+
+  /** The open connection to a peer, or a new one to a known address, like {@link open}. */
+  async connect(peer: PeerName, signal: AbortSignal, waits: boolean = true): Promise<Connection> {
+    if (toPeerId(peer) === undefined) throw new NetworkError('malformed', `${peer}: not a peer id`)
+    this.#assertNotDenied(peer, peer)
+    const open = this.#connectionsTo(peer).find(isOpen)
+    if (open !== undefined) {
+      if (waits) await this.identified(open, peer, signal)
+      return open
+    }
+    const addresses = this.#options.book.of(peer)
+    if (addresses.length === 0) {
+      throw new NetworkError('unreachable', `${peer}: not connected, and no address is known`)
+    }
+    return this.open(addresses.map(parseAddress), peer, signal, waits)
+  }
+
+  /**
+   * Connects to the first of these addresses that answers. `waits`: until the peer has identified, too. Rejects with a NetworkError whose message begins
+   * with `what`.
+   */
+  async open(
+    targets: Multiaddr[],
+    what: string,
+    signal?: AbortSignal,
+    waits: boolean = true,
+  ): Promise<Connection> {
+    const { book, stopping } = this.#options
+    const named = targets.find((target) => peerOf(target) !== undefined)
+    const peer = named && peerAt(`${named}`)
+    if (peer !== undefined) this.#assertNotDenied(peer, what)
+    const deadline = createDeadline(limits.DIAL_TIMEOUT_MS, what, stopping, signal)
+    const dial = async (target: Multiaddr, ended: AbortSignal): Promise<[Connection, Multiaddr?]> => {
+      const open = peer === undefined ? undefined : this.#connectionsTo(peer).find(isOpen)
+      if (open !== undefined) return [open]
+      // Each address has the full time, counted from its own start.
+      deadline.restart()
+      return [await this.#dial(target, ended), target]
+    }
+    try {
+      const [connection, answered] = await firstAnswer(targets, limits.NEXT_ADDRESS_MS, deadline.signal, dial)
+      deadline.restart()
+      if (waits) await this.identified(connection, what, deadline.signal)
+      const name = connection.remotePeer.toString()
+      if (answered !== undefined) book.add(name, withPeer(answered, name))
+      return connection
+    } catch (error) {
+      throw deadline.signal.aborted ? deadline.signal.reason : dialError(error, what)
+    } finally {
+      deadline.stop()
+    }
+  }
+
+  /** Closes connections whose gossip stream broke. Runs until the host stops. */
+  async watchGossip(): Promise<void> {
+    const { stopping, gossipCheckMs, log } = this.#options
+    // A stream must be missing at two checks in a row, because it may just be opening.
+    const suspects = new Set<PeerName>()
+    while (!stopping.aborted) {
+      await sleep(gossipCheckMs, stopping).catch(() => undefined)
+      for (const [peer, { identity }] of this.#members) {
+        if (!hasBrokenGossip(this.#connectionsTo(peer), identity)) suspects.delete(peer)
+        else if (suspects.delete(peer)) {
+          log('gossip stream lost, reconnecting', { peer }, 'debug')
+          for (const connection of this.#connectionsTo(peer)) hangUp(connection, 'its gossip stream broke')
+        } else suspects.add(peer)
+      }
+    }
+  }
+
+  #makeRoom(): void {
+    const { node, isImportant, log, tuning } = this.#options
+    const open = node.libp2p.getConnections().filter((one) => isOpen(one) && !this.#leaving.has(one))
+    if (open.length <= (tuning?.maxConnections ?? limits.MAX_CONNECTIONS)) return
+    const guests = open.map((connection) => {
+      const peer = connection.remotePeer.toString()
+      const usedAt = connection.streams.some(isRequest) ? monotonic() : (this.#usedAt.get(peer) ?? 0)
+      const place = this.#connectionsTo(peer).indexOf(connection)
+      const isKept = isImportant(peer) && place < limits.MAX_KEPT_CONNECTIONS_PER_PEER
+      return { connection, peer, host: hostOf(connection.remoteAddr), isKept, usedAt }
+    })
+    const leaver = firstToLeave(guests, tuning?.shareOfHost ?? limits.CONNECTIONS_SHARE_OF_HOST)
+    if (leaver === undefined) return
+    log('too many connections, closing one', { peer: leaver.peer }, 'debug')
+    this.#leaving.add(leaver.connection)
+    hangUp(leaver.connection, 'others need the place')
+  }
+
+  #assertNotDenied(peer: PeerName, what: string): void {
+    if (!this.#options.scores.isDenied(peer)) return
+    throw new NetworkError('refused', `${what}: this peer is refused for breaking rules`)
+  }
+
+  #connectionsTo(peer: PeerName): readonly Connection[] {
+    const id = toPeerId(peer)
+    return id === undefined ? [] : this.#options.node.libp2p.getConnections(id)
+  }
+
+  /** Waits until a peer has identified as a member of this network. Rejects with a NetworkError if it is none. */
+  async identified(connection: Connection, what: string, signal: AbortSignal): Promise<void> {
+    try {
+      await orAborted(this.#identify(connection), signal)
+    } catch (error) {
+      if (signal.aborted) throw abortedBy(signal, what)
+      throw new NetworkError(
+        'refused',
+        `${what}: the peer does not belong to this network, or it refuses this host`,
+        error,
+      )
+    }
+  }
+
+  #identify(connection: Connection): Promise<IdentifyResult> {
+    const known = this.#identities.get(connection)
+    if (known !== undefined) return known
+    const result = this.#options.node.identify
+      .identify(connection, { signal: AbortSignal.timeout(limits.IDENTIFY_TIMEOUT_MS) })
+      .then(
+        (identity) => {
+          if (connection.status === 'open') this.#onMember(connection, identity)
+          return identity
+        },
+        (error: unknown) => {
+          this.#options.log(
+            'connection not of this network',
+            { address: String(connection.remoteAddr) },
+            'debug',
+          )
+          hangUp(connection, 'not of this network')
+          throw error
+        },
+      )
+    this.#identities.set(connection, result)
+    return result
+  }
+
+  #onMember(connection: Connection, identity: IdentifyResult): void {
+    const peer = connection.remotePeer.toString()
+    this.#members.set(peer, { peer: peerFrom(identity), identity })
+    this.#options.log('peer connected', { peer, direction: connection.direction }, 'info')
+    if (this.#options.isImportant(peer)) this.weigh(peer)
+  }
+
+  #onDisconnect(id: PeerId): void {
+    this.#usedAt.delete(id.toString())
+    this.#forget(id.toString())
+  }
+
+  #forget(peer: PeerName): void {
+    if (this.#members.delete(peer)) this.#options.log('peer disconnected', { peer }, 'info')
+  }
+}
+
+/** A peer chooses the addresses that it reports, and operators read them. So only usable ones with its own id count. */
+function peerFrom({ listenAddrs, connection }: IdentifyResult): Peer {
+  const id = connection.remotePeer.toString()
+  const reported = listenAddrs
+    .slice(0, limits.MAX_ADDRESSES_PER_PEER)
+    .map((address) => withPeer(address, id))
+    .filter((address) => /^[!-~]{1,512}$/.test(address) && usablePeerAt(address) === id)
+  return { id, addresses: reported.length > 0 ? reported : [withPeer(connection.remoteAddr, id)] }
+}
+
+/** Closes a connection without waiting for the other side. */
+function hangUp(connection: Connection, reason: string): void {
+  const error = new Error(reason)
+  for (const stream of connection.streams) stream.abort(error)
+  connection
+    .close({ signal: AbortSignal.timeout(limits.CLOSE_TIMEOUT_MS) })
+    .catch(() => connection.abort(error))
+}
+
+/** Whether a stream is a running request, which may take minutes. */
+function isRequest({ protocol }: Stream): boolean {
+  return (protocol.split('/')[3] ?? '') in PROTOCOL_LIMITS
+}
+
+/** Whether a peer supports gossip but we cannot write to it. Gossipsub closes only our half of a stream. */
+function hasBrokenGossip(connections: readonly Connection[], identity: IdentifyResult): boolean {
+  const isGossip = (protocol: string): boolean => protocol.startsWith('/meshsub/')
+  if (!identity.protocols.some(isGossip)) return false
+  return !connections.some(({ streams }) =>
+    streams.some(
+      (one) => one.direction === 'outbound' && one.writeStatus === 'writable' && isGossip(one.protocol),
+    ),
+  )
+}

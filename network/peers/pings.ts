@@ -1,0 +1,89 @@
+/**
+ * Finds connections whose peer is silent. libp2p's own monitor closes good ones, too: all of them when the wall clock is set back by an hour,
+ * and that of a peer that pauses for ten seconds, because it sends a second ping but allows only one.
+ *
+ * Silence is measured in checks, not in time, so that a node that was suspended itself does not blame its peers.
+ */
+import type { Connection, Libp2p } from '@libp2p/interface'
+import { randomBytes } from '@noble/hashes/utils.js'
+import { CONNECTION_CHECK_MS, PING_INTERVAL_MS, PING_TIMEOUT_MS } from '../limits.ts'
+import { bytesOf } from '../requests/stream-bytes.ts'
+import { isOpen } from './room.ts'
+
+export interface Pinging<C extends object> {
+  readonly connections: () => readonly C[]
+  /** Whether the peer responded in any way. Never rejects, and ends after PING_TIMEOUT_MS at the latest. */
+  readonly ping: (connection: C) => Promise<boolean>
+  /** Called once for a connection whose peer has been silent for PING_INTERVAL_MS plus PING_TIMEOUT_MS. */
+  readonly onSilent: (connection: C) => void
+}
+
+const LOOKS_BEFORE_PING: number = PING_INTERVAL_MS / CONNECTION_CHECK_MS
+const LOOKS_BEFORE_END: number = LOOKS_BEFORE_PING + PING_TIMEOUT_MS / CONNECTION_CHECK_MS
+
+/** Checks all connections every CONNECTION_CHECK_MS. Returns a function that ends this. */
+export function watchSilence<C extends object>({ connections, ping, onSilent }: Pinging<C>): () => void {
+  const silences = new WeakMap<C, number>()
+  const pinged = new WeakSet<C>()
+  const look = (connection: C): void => {
+    const silence = (silences.get(connection) ?? 0) + 1
+    silences.set(connection, silence)
+    if (silence === LOOKS_BEFORE_END) onSilent(connection)
+    if (silence < LOOKS_BEFORE_PING || silence >= LOOKS_BEFORE_END || pinged.has(connection)) return
+    pinged.add(connection)
+    ping(connection).then((isAlive) => {
+      pinged.delete(connection)
+      if (isAlive) silences.set(connection, 0)
+    })
+  }
+  const timer = setInterval(() => connections().forEach(look), CONNECTION_CHECK_MS)
+  return () => clearInterval(timer)
+}
+
+/** Pings all peers of a node. Records the ping times in the metric that libp2p's own monitor would use. */
+export function watchPeers(
+  libp2p: Libp2p,
+  protocol: string,
+  onSilent: (connection: Connection) => void,
+): () => void {
+  const times = libp2p.metrics?.registerMetricGroup('libp2p_connection_monitor_ping_time_milliseconds')
+  let average: number | undefined
+  const onAnswer = (success: number): void => {
+    average = average === undefined ? success : 0.9 * average + 0.1 * success
+    times?.update({ success, successMovingAverage: average })
+  }
+  return watchSilence({
+    connections: () => libp2p.getConnections().filter(isOpen),
+    ping: (connection) => ping(connection, protocol, onAnswer),
+    onSilent,
+  })
+}
+
+/** Pings over a connection. `onAnswer` gets the time until the answer in milliseconds. */
+async function ping(
+  connection: Connection,
+  protocol: string,
+  onAnswer: (ms: number) => void,
+): Promise<boolean> {
+  const signal = AbortSignal.timeout(PING_TIMEOUT_MS)
+  const startedAt = performance.now()
+  try {
+    const stream = await connection.newStream(protocol, { signal })
+    const answer = bytesOf(stream, signal)
+    try {
+      stream.send(randomBytes(32))
+      await answer.next()
+      await stream.close({ signal })
+    } catch (error) {
+      stream.abort(error as Error)
+      throw error
+    } finally {
+      await answer.return(undefined)
+    }
+    onAnswer(performance.now() - startedAt)
+    return true
+  } catch (error) {
+    // A peer that refuses the stream is alive too.
+    return error instanceof Error && ['UnsupportedProtocolError', 'StreamResetError'].includes(error.name)
+  }
+}

@@ -1,0 +1,80 @@
+/** The score book: points for peers that break rules. At the threshold, a peer is refused for a while, and then starts again from zero. */
+import { DENY_MS, MAX_SCORED_PEERS, SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../limits.ts'
+import type { PeerName } from '../types.ts'
+
+export interface ScoreOptions {
+  readonly threshold?: number
+  readonly halfLifeMs?: number
+  readonly denyMs?: number
+  readonly maxPeers?: number
+}
+
+export interface Scores {
+  /** Adds points. Returns true if the peer is refused from now on. */
+  penalise(peer: PeerName, points: number): boolean
+  /** The present points of a peer; for a refused peer, the threshold. */
+  points(peer: PeerName): number
+  isDenied(peer: PeerName): boolean
+}
+
+interface Entry {
+  readonly points: number
+  readonly at: number
+}
+
+/** Creates an empty score book. `now` returns milliseconds and must never go back. */
+export function createScores(now: () => number, options: ScoreOptions = {}): Scores {
+  const threshold = options.threshold ?? SCORE_THRESHOLD
+  const halfLifeMs = options.halfLifeMs ?? SCORE_HALF_LIFE_MS
+  const denyMs = options.denyMs ?? DENY_MS
+  const maxPeers = options.maxPeers ?? MAX_SCORED_PEERS
+  const entries = new Map<PeerName, Entry>()
+  const deniedUntil = new Map<PeerName, number>()
+
+  const remaining = (entry: Entry): number => entry.points * 0.5 ** ((now() - entry.at) / halfLifeMs)
+  const forgetLightest = (): void => {
+    let lightest: PeerName | undefined
+    let fewest = Number.POSITIVE_INFINITY
+    for (const [peer, entry] of entries) {
+      const left = remaining(entry)
+      if (left >= fewest) continue
+      lightest = peer
+      fewest = left
+    }
+    if (lightest !== undefined) entries.delete(lightest)
+  }
+  const deny = (peer: PeerName): void => {
+    entries.delete(peer)
+    // Deleted first, because a map keeps the order of insertion. So the first entry is always the refusal that ends first.
+    deniedUntil.delete(peer)
+    deniedUntil.set(peer, now() + denyMs)
+    if (deniedUntil.size > maxPeers) deniedUntil.delete(deniedUntil.keys().next().value!)
+  }
+  const isDenied = (peer: PeerName): boolean => {
+    const until = deniedUntil.get(peer)
+    if (until === undefined) return false
+    if (now() < until) return true
+    deniedUntil.delete(peer)
+    return false
+  }
+  const points = (peer: PeerName): number => {
+    if (isDenied(peer)) return threshold
+    const entry = entries.get(peer)
+    return entry === undefined ? 0 : remaining(entry)
+  }
+  return {
+    penalise: (peer, more) => {
+      if (isDenied(peer)) return false
+      const total = points(peer) + Math.max(0, more)
+      if (total >= threshold) {
+        deny(peer)
+        return true
+      }
+      entries.set(peer, { points: total, at: now() })
+      if (entries.size > maxPeers) forgetLightest()
+      return false
+    },
+    points,
+    isDenied,
+  }
+}

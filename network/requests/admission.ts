@@ -1,0 +1,47 @@
+/**
+ * Limits how many requests of one protocol are answered at once, in total and for each peer (T32). Kept peers do not
+ * count towards the total, so that strangers who read slowly cannot keep validators from asking each other.
+ * Hosts share the total (`places.ts`).
+ */
+
+import type { ProtocolLimits } from '../protocols.ts'
+import { type IsKept, NetworkError, type PeerName, type RequestHandler } from '../types.ts'
+import { displace, type Holder } from './places.ts'
+
+export interface Admission {
+  enter(peer: PeerName, holder?: Holder): boolean
+  /** Takes the arguments of `enter`. Does nothing if the request has lost its place. */
+  leave(peer: PeerName, holder?: Holder): void
+}
+
+/** Requests whose host is not known count as those of one host. */
+const UNKNOWN: Holder = { host: '', end: () => undefined }
+
+export function createAdmission(limits: ProtocolLimits, isKept: IsKept = () => false): Admission {
+  const places = new Set<Holder & { readonly peer: PeerName; readonly holder: Holder }>()
+  return {
+    enter: (peer, holder = UNKNOWN) => {
+      const all = [...places]
+      if (all.filter((one) => one.peer === peer).length >= limits.streamsPerPeer) return false
+      const common = all.filter((one) => !isKept(one.peer))
+      if (!isKept(peer) && common.length >= limits.streams) {
+        const freed = displace(common, holder.host)
+        if (freed === undefined) return false
+        places.delete(freed)
+      }
+      places.add({ host: holder.host, end: holder.end, peer, holder })
+      return true
+    },
+    leave: (peer, holder = UNKNOWN) => {
+      const place = [...places].find((one) => one.peer === peer && one.holder === holder)
+      if (place !== undefined) places.delete(place)
+    },
+  }
+}
+
+export const refuseBusy: RequestHandler = () => ({
+  [Symbol.asyncIterator]: () => ({
+    next: () =>
+      Promise.reject(new NetworkError('refused', 'busy: too many requests at once, try again later')),
+  }),
+})

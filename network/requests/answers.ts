@@ -1,0 +1,107 @@
+/**
+ * The frames of an answer. The first byte of a frame tells its kind, so that the asking peer can distinguish a complete answer, a refusal
+ * and an answer that broke off. 0: a chunk follows. 1: the answer is complete. 2: refused; a text for people follows.
+ */
+import { concat, fromUtf8, utf8 } from '../../core/base/index.ts'
+import { type Deadline, untilAborted } from '../deadline.ts'
+import { MAX_DETAIL_BYTES } from '../limits.ts'
+import { cutText } from '../messages/transactions.ts'
+import type { ProtocolLimits } from '../protocols.ts'
+import { NetworkError } from '../types.ts'
+
+const CHUNK = Uint8Array.of(0)
+/** The last frame of a complete answer. */
+export const END: Uint8Array = Uint8Array.of(1)
+const REFUSED = Uint8Array.of(2)
+
+export function maxFrameBytes(limits: ProtocolLimits): number {
+  return 1 + Math.max(limits.chunkBytes, MAX_DETAIL_BYTES)
+}
+
+function refusal(text: string): Uint8Array {
+  return concat(REFUSED, utf8(cutText(text)))
+}
+
+/** The frames of an answer. A NetworkError becomes a refusal with its message. Any other error is our own fault, and the peer learns nothing of it. */
+export async function* answerFrames(
+  chunks: AsyncIterable<Uint8Array>,
+  limits: ProtocolLimits,
+  deadline: Deadline,
+  onError: (error: unknown) => void,
+): AsyncGenerator<Uint8Array> {
+  let count = 0
+  let total = 0
+  try {
+    for await (const chunk of untilAborted(chunks, deadline.signal)) {
+      count += 1
+      total += chunk.length
+      const fits = chunk.length <= limits.chunkBytes && count <= limits.chunks && total <= limits.answerBytes
+      if (!fits && limits.isList && chunk.length <= limits.chunkBytes) break
+      if (!fits) throw new NetworkError('too-large', 'the answer exceeds the limits of its protocol')
+      yield concat(CHUNK, chunk)
+      deadline.restart()
+    }
+    yield END
+  } catch (error) {
+    if (!(error instanceof NetworkError)) onError(error)
+    yield refusal(error instanceof NetworkError ? error.message : 'the peer failed to answer')
+  }
+}
+
+/** Decodes the chunks of an answer. Throws if the answer is incomplete or exceeds the limits. The deadline covers the peer's silence. */
+export async function* readAnswer(
+  frames: AsyncIterable<Uint8Array>,
+  limits: ProtocolLimits,
+  deadline: Deadline,
+): AsyncGenerator<Uint8Array> {
+  let count = 0
+  let total = 0
+  for await (const frame of untilAborted(frames, deadline.signal)) {
+    deadline.pause()
+    const body = frame.subarray(1)
+    switch (frame[0]) {
+      case CHUNK[0]:
+        count += 1
+        total += body.length
+        if (body.length > limits.chunkBytes || count > limits.chunks || total > limits.answerBytes) {
+          throw new NetworkError('too-large', 'the answer exceeds the limits of its protocol')
+        }
+        yield body
+        deadline.restart()
+        break
+      case END[0]:
+        if (body.length > 0) throw new NetworkError('malformed', 'bytes after the end of an answer')
+        return
+      case REFUSED[0]:
+        throw new NetworkError('refused', printable(body))
+      default:
+        throw new NetworkError('malformed', 'a frame of no known kind')
+    }
+  }
+  throw new NetworkError('malformed', 'the answer broke off before its end')
+}
+
+/** Whether a request failed because the asked peer broke the rules of an answer. */
+export function isTheirFault(error: unknown, request: Uint8Array, limits: ProtocolLimits): boolean {
+  if (!(error instanceof NetworkError)) return false
+  return error.code === 'malformed' || (error.code === 'too-large' && request.length <= limits.requestBytes)
+}
+
+/** A text from a peer, made safe to display: one line without control characters. */
+function printable(bytes: Uint8Array): string {
+  const text = fromUtf8(bytes.subarray(0, MAX_DETAIL_BYTES)) ?? ''
+  return text.replaceAll(/\p{C}/gu, ' ').trim() || 'the peer refused without a reason'
+}
+
+/** Makes each chunk in a turn and passes it on in another, because the disk or the reader may come between. */
+export async function* inTurns(
+  answer: () => AsyncIterable<Uint8Array>,
+  turn: () => Promise<void>,
+): AsyncGenerator<Uint8Array> {
+  await turn()
+  for await (const chunk of answer()) {
+    await turn()
+    yield chunk
+    await turn()
+  }
+}

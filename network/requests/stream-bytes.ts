@@ -1,0 +1,145 @@
+/**
+ * Reads and writes the bytes of a libp2p stream with back-pressure.
+ *
+ * The stream's own iterator is not used because it stores all received data in an unbounded list, however slow the reader is. Its `onDrain` is not
+ * used because it stays resolved after the first time, so that a second wait would not wait (libp2p 3.5.2).
+ */
+import type { Stream, StreamCloseEvent, StreamMessageEvent } from '@libp2p/interface'
+import { Uint8ArrayList } from 'uint8arraylist'
+import { orAborted } from '../deadline.ts'
+import { READ_AHEAD_BYTES } from '../limits.ts'
+
+type Bytes = Uint8Array | Uint8ArrayList
+
+/** Yields bytes, from the call on, until the other side ends the stream. Throws if the connection closes before, even in an orderly way. */
+export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Bytes> {
+  // A list merges small pieces (pieces.ts).
+  const queue = new Uint8ArrayList()
+  const state: Arrivals = {
+    isEnded: stream.readableEnded || stream.readStatus === 'closed',
+    isMeant: stream.remoteWriteStatus === 'closed' && stream.status === 'open',
+    isResuming: false,
+    wake: () => undefined,
+  }
+  const onMessage = ({ data }: StreamMessageEvent): void => {
+    queue.append(data)
+    if (!state.isResuming) pauseIfFull(stream, queue)
+    state.wake()
+  }
+  const onRemoteEnd = (): void => {
+    state.isMeant = true
+  }
+  const onEnd = (): void => {
+    state.isEnded = true
+    state.wake()
+  }
+  const onClose = ({ error }: StreamCloseEvent): void => {
+    state.failure = error
+    onEnd()
+  }
+  stream.addEventListener('message', onMessage)
+  stream.addEventListener('remoteCloseWrite', onRemoteEnd)
+  stream.addEventListener('end', onEnd)
+  stream.addEventListener('close', onClose)
+  return drain(stream, queue, state, signal, () => {
+    stream.removeEventListener('message', onMessage)
+    stream.removeEventListener('remoteCloseWrite', onRemoteEnd)
+    stream.removeEventListener('end', onEnd)
+    stream.removeEventListener('close', onClose)
+  })
+}
+
+interface Arrivals {
+  isEnded: boolean
+  /** Whether the other side has closed its end of the stream. */
+  isMeant: boolean
+  failure?: Error | undefined
+  /** Set while `resume` hands over what a paused stream has held back. */
+  isResuming: boolean
+  wake: () => void
+}
+
+function pauseIfFull(stream: Stream, queue: Uint8ArrayList): void {
+  if (queue.byteLength >= READ_AHEAD_BYTES && stream.readStatus === 'readable') stream.pause()
+}
+
+/**
+ * Resumes a paused stream. The pause that its bytes may call for comes afterwards: `resume` ends by telling the sender to go on, so a pause within it would
+ * not stop the sender, and the stream would be cut for its full buffer.
+ */
+function resume(stream: Stream, queue: Uint8ArrayList, state: Arrivals): void {
+  state.isResuming = true
+  stream.resume()
+  state.isResuming = false
+  pauseIfFull(stream, queue)
+}
+
+async function* drain(
+  stream: Stream,
+  queue: Uint8ArrayList,
+  state: Arrivals,
+  signal: AbortSignal,
+  release: () => void,
+): AsyncGenerator<Bytes> {
+  try {
+    while (true) {
+      // A paused stream may still hold the last bytes before its end, so read these first.
+      if (queue.length === 0 && stream.readStatus === 'paused') resume(stream, queue, state)
+      const [next] = queue
+      if (next !== undefined) {
+        queue.consume(next.byteLength)
+        yield next
+      } else if (state.failure !== undefined) {
+        throw state.failure
+      } else if (state.isEnded) {
+        if (state.isMeant) return
+        throw new Error('the connection was closed')
+      } else {
+        await orAborted(
+          new Promise<void>((resolve) => {
+            state.wake = resolve
+          }),
+          signal,
+        )
+      }
+    }
+  } finally {
+    release()
+  }
+}
+
+/** Sends all pieces, each after the one before has left. Calls `onSent` after each piece. */
+export async function send(
+  stream: Stream,
+  source: AsyncIterable<Bytes> | Iterable<Bytes>,
+  signal: AbortSignal,
+  onSent: () => void = () => undefined,
+): Promise<void> {
+  for await (const bytes of source) {
+    if (!stream.send(bytes)) await drained(stream, signal)
+    onSent()
+  }
+}
+
+/** Sends all pieces like {@link send}, and closes our end of the stream. */
+export async function sendAll(...all: Parameters<typeof send>): Promise<void> {
+  const [stream, , signal] = all
+  await send(...all)
+  await stream.close({ signal })
+}
+
+function drained(stream: Stream, signal: AbortSignal): Promise<void> {
+  let onDrain = (): void => undefined
+  let onClose = (_event: StreamCloseEvent): void => undefined
+  const wait = new Promise<void>((resolve, reject) => {
+    onDrain = resolve
+    onClose = ({ error }) => reject(error ?? new Error('the stream was closed'))
+    stream.addEventListener('drain', onDrain)
+    stream.addEventListener('close', onClose)
+    if (stream.status !== 'open') reject(new Error('the stream was closed'))
+  })
+  return orAborted(wait, signal).finally(() => {
+    stream.removeEventListener('drain', onDrain)
+    stream.removeEventListener('close', onClose)
+  })
+}

@@ -1,0 +1,136 @@
+/**
+ * The addresses below `api/`, for newspapers and other software: elections, results and polls as JSON and CSV. An answer is made once for all who ask within some
+ * seconds.
+ */
+import { createHash } from 'node:crypto'
+import { promisify } from 'node:util'
+import { gzip } from 'node:zlib'
+import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/counting/index.ts'
+import { csvLine, utf8 } from '../../../core/base/index.ts'
+import { ANSWER_HEADERS } from '../headers.ts'
+import { API_SECONDS, MAX_API_BYTES } from '../limits.ts'
+import { SharedAnswers } from '../shared-answers.ts'
+import type { ReadyFile } from '../static.ts'
+import { ApiError, type Reading } from './reading.ts'
+import {
+  ELECTIONS_HEADING,
+  electionRows,
+  electionsView,
+  electionView,
+  pollView,
+  proofsView,
+  resultView,
+} from './views.ts'
+
+/** An answer with its HTTP status. */
+export interface ApiAnswer {
+  readonly status: number
+  readonly file: ReadyFile
+}
+
+/** The lines of a table. */
+type Table = readonly (readonly string[])[]
+
+/** Makes the content of an address; `id` is the part of the address that names an election or a poll. */
+type Make = (read: Reading, id: string) => Promise<object | Table>
+
+const ADDRESSES: readonly (readonly [pattern: RegExp, make: Make])[] = [
+  [/^elections\.json$/, async (read) => electionsView(await read((client) => client.elections()))],
+  [
+    /^elections\.csv$/,
+    async (read) => {
+      const { value } = await read((client) => client.elections())
+      return [ELECTIONS_HEADING, ...electionRows(value.elections)]
+    },
+  ],
+  [
+    /^elections\/([^/]+)\.json$/,
+    async (read, uuid) => electionView(await read((client) => client.election(uuid))),
+  ],
+  [
+    /^elections\/([^/]+)\/result\.json$/,
+    async (read, uuid) => resultView(await read((client) => client.result(uuid))),
+  ],
+  [
+    /^elections\/([^/]+)\/result\.csv$/,
+    async (read, uuid) => {
+      const { record, result } = (await read((client) => client.result(uuid))).value
+      return [resultHeading(record.draft.questions), ...resultRows(record, result)]
+    },
+  ],
+  [
+    /^elections\/([^/]+)\/proofs\.json$/,
+    async (read, uuid) => proofsView((await read((client) => client.result(uuid))).value.record),
+  ],
+  [/^polls\/([^/]+)\.json$/, async (read, id) => pollView(await read((client) => client.poll(id)))],
+  [
+    /^polls\/([^/]+)\.csv$/,
+    async (read, id) => {
+      const poll = (await read((client) => client.poll(id))).value
+      const questions = poll.electorates[0]?.read.record.draft.questions ?? []
+      return [resultHeading(questions, POLL_HEADING), ...pollRows(poll)]
+    },
+  ],
+]
+
+/** What readers hear of all other errors, which are about this node or its network. */
+const UNAVAILABLE =
+  'this node cannot answer now; try again in a minute, or ask the node of another institution'
+/** Errors that say something about the election. */
+const NOT_FOUND: ReadonlySet<string> = new Set([
+  'unknown-address',
+  'unknown-election',
+  'not-tallied',
+  'no-proofs',
+])
+
+/** Answers an address, without its `api/`. `isRead` is false if somebody wants to write. Errors are JSON with a code and a sentence. */
+export type Api = (address: string, isRead: boolean) => Promise<ApiAnswer>
+
+/** Creates the answers from what the client reads. */
+export function createApi(reading: Reading): Api {
+  const shared = new SharedAnswers<ApiAnswer>(
+    API_SECONDS * 1000,
+    MAX_API_BYTES,
+    // A stranger could cause a refusal, and all readers would get it.
+    ({ status, file }) => (status === 503 ? Number.POSITIVE_INFINITY : file.content.length),
+  )
+  const make = async (address: string): Promise<ApiAnswer> => {
+    try {
+      for (const [pattern, make] of ADDRESSES) {
+        const found = pattern.exec(address)
+        if (found !== null) return await answerOf(200, await make(reading, found[1] ?? ''))
+      }
+      throw new ApiError('unknown-address', 'there is no such address; begin with api/elections.json')
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error
+      const { code, message } = error
+      return NOT_FOUND.has(code)
+        ? errorAnswer(404, code, message)
+        : errorAnswer(503, 'unavailable', UNAVAILABLE)
+    }
+  }
+  return async (address, isRead) =>
+    isRead
+      ? (await shared.get(address, () => make(address)))!
+      : errorAnswer(405, 'read-only', 'these addresses can only be read: use GET')
+}
+
+function errorAnswer(status: number, code: string, message: string): Promise<ApiAnswer> {
+  return answerOf(status, { error: { code, message } })
+}
+
+async function answerOf(status: number, value: object | Table): Promise<ApiAnswer> {
+  // Excel reads a text without the mark in the code page of its country.
+  const [type, text] = Array.isArray(value)
+    ? ['text/csv', `\ufeff${value.map((cells) => `${csvLine(cells)}\n`).join('')}`]
+    : ['application/json', `${JSON.stringify(value)}\n`]
+  const content = utf8(text)
+  const headers = {
+    ...ANSWER_HEADERS,
+    'cache-control': status === 200 ? `public, max-age=${API_SECONDS}` : 'no-cache',
+    'content-type': `${type}; charset=utf-8`,
+  }
+  const etag = `W/"${createHash('sha256').update(content).digest('base64url').slice(0, 22)}"`
+  return { status, file: { name: '', content, headers, etag, gzip: await promisify(gzip)(content) } }
+}

@@ -1,0 +1,87 @@
+/**
+ * Reads the chain for other software with the project's own client, so that there is one way to read an election. The client asks this node alone, and verifies
+ * its answers as if it were a stranger. It also keeps each answer, because the answer proves to others what the client read.
+ */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { type Client, type ClientError, clientOf, connect } from '../../../client/index.ts'
+import { type Result, toHex, unwrap } from '../../../core/base/index.ts'
+import { parseGenesis } from '../../../core/ledger/index.ts'
+import { type Answerer, NetworkError, type Protocol, type Transport } from '../../../network/index.ts'
+
+/** What a client read, with the answers that prove it. */
+export interface Read<T> {
+  readonly value: T
+  /** The chunks of the answer to a request. Empty if the client has not sent it. */
+  readonly answerTo: (protocol: Protocol, request: Uint8Array) => readonly Uint8Array[]
+}
+
+/** Asks the client one question. Fails with an {@link ApiError}. */
+export type Reading = <T>(ask: (client: Client) => Promise<Result<T, ClientError>>) => Promise<Read<T>>
+
+/** Why an address has no answer, with a code for programs. */
+export class ApiError extends Error {
+  override readonly name = 'ApiError'
+  readonly code: string
+  constructor(code: string, message: string) {
+    super(message)
+    this.code = code
+  }
+}
+
+/** Chunks of answers, by request. */
+type Kept = Map<string, Uint8Array[]>
+
+/** Opens a client of this node. */
+export async function openReading(
+  options: { readonly genesis: Uint8Array; readonly networkId: Uint8Array },
+  ask: Answerer,
+): Promise<Reading> {
+  const keeping = new AsyncLocalStorage<Kept>()
+  const trust = { genesis: unwrap(parseGenesis(options.genesis)), networkId: options.networkId }
+  const createTransport = async (): Promise<Transport> => ownTransport(ask, () => keeping.getStore())
+  const { reader } = await connect({ trust, peers: [NODE] }, { createTransport })
+  const client = clientOf(reader)
+  return async (question) => {
+    const kept: Kept = new Map()
+    const answer = await keeping.run(kept, () => question(client))
+    if (!answer.ok) throw new ApiError(answer.error.code, answer.error.detail)
+    return { value: answer.value, answerTo: (...request) => kept.get(keyOf(...request)) ?? [] }
+  }
+}
+
+const NODE = 'this node'
+
+function keyOf(protocol: Protocol, request: Uint8Array): string {
+  return `${protocol} ${toHex(request)}`
+}
+
+/** A transport whose only peer is this node. */
+function ownTransport(ask: Answerer, keptNow: () => Kept | undefined): Transport {
+  const unused = async (): Promise<never> => {
+    throw new NetworkError('refused', 'the pages take no part in gossip')
+  }
+  return {
+    self: 'the web pages',
+    addresses: () => [],
+    start: async () => undefined,
+    stop: async () => undefined,
+    peers: () => [{ id: NODE, addresses: [NODE] }],
+    dial: async () => NODE,
+    subscribe: () => undefined,
+    publish: unused,
+    handle: () => undefined,
+    penalise: () => undefined,
+    request: (_, protocol, request, signal = new AbortController().signal) => {
+      const chunks: Uint8Array[] = []
+      keptNow()?.set(keyOf(protocol, request), chunks)
+      return keep(ask(protocol, NODE, request, signal), chunks)
+    },
+  }
+}
+
+async function* keep(answer: AsyncIterable<Uint8Array>, chunks: Uint8Array[]): AsyncGenerator<Uint8Array> {
+  for await (const chunk of answer) {
+    chunks.push(chunk)
+    yield chunk
+  }
+}

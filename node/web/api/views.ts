@@ -1,0 +1,217 @@
+/** What other software gets below `api/`. docs/pages.md lists the fields. They are a promise: new ones may come, and none goes. */
+
+import { numbersView } from '../../../client/counting/index.ts'
+import {
+  allVotes,
+  type CertifiedElection,
+  type CertifiedPoll,
+  type Figures,
+  factorProofsOf,
+  hasPaperBallots,
+  missingNames,
+  pollFigures,
+  recordFigures,
+  waitingText,
+} from '../../../client/index.ts'
+import { calendarTime, toBase64, unwrap } from '../../../core/base/index.ts'
+import { exchangesAmong } from '../../../core/election/any/index.ts'
+import { type Counts, choiceNames, isNumbers, proofsJson } from '../../../core/election/index.ts'
+import {
+  type ElectionRecord,
+  type ElectionSummary,
+  electorateUuid,
+  pollIdIn,
+} from '../../../core/ledger/index.ts'
+import { decodeCertifiedAnswer, encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
+import { ApiError, type Read } from './reading.ts'
+
+/** What proves an answer: the header of a block, the validators' signatures on it, and a proof that the answer belongs to the state that the header names. */
+interface Certificate {
+  readonly header: string
+  readonly signatures: string
+  readonly proof: string
+}
+
+/** All elections, in the order of their drafts. */
+export function electionsView(
+  read: Read<{
+    readonly elections: readonly ElectionSummary[]
+    readonly administrators?: readonly string[]
+    readonly omitted?: number
+    readonly height: number
+    readonly time: number
+  }>,
+): object {
+  const { elections, administrators, omitted = 0, height, time } = read.value
+  return {
+    elections: summaryViews(elections, administrators),
+    height,
+    time: isoTime(time),
+    // A list that leaves out elections has no certificate. Each election has one at its own address.
+    certificates: omitted > 0 ? [] : listCertificates(read, elections.length),
+    ...(omitted > 0 && { omitted }),
+  }
+}
+
+/** The elections of the list. `exchangeFor` names the election for whose roll one exchanges credentials: nobody votes there. */
+function summaryViews(
+  elections: readonly ElectionSummary[],
+  administrators?: readonly string[],
+): readonly object[] {
+  const exchanges = exchangesAmong(
+    elections.map(({ uuid }) => uuid),
+    administrators,
+  )
+  return elections.map(({ uuid, name, phase, opensAt, closesAt, ...rest }) => {
+    const { roll, voted, ballots } = rest
+    const [poll, exchangeFor] = [pollIdIn(uuid), exchanges.get(uuid)]
+    return {
+      ...{ uuid, name, phase, ...(poll !== undefined && { poll }) },
+      ...(exchangeFor !== undefined && { exchangeFor }),
+      ...{ opensAt: isoTime(opensAt), closesAt: isoTime(closesAt) },
+      ...{ voters: roll?.voters ?? 0, voted, ballots },
+    }
+  })
+}
+
+/** The columns of the list as a table. */
+export const ELECTIONS_HEADING: readonly string[] = [
+  ...['uuid', 'name', 'phase', 'poll', 'opensAt', 'closesAt', 'voters', 'voted', 'ballots'],
+]
+
+/** The rows of the list as a table. */
+export function electionRows(elections: readonly ElectionSummary[]): readonly (readonly string[])[] {
+  return summaryViews(elections).map((view) => {
+    const cells = view as Readonly<Record<string, unknown>>
+    return ELECTIONS_HEADING.map((name) => String(cells[name] ?? ''))
+  })
+}
+
+/** One election, without its result. */
+export function electionView(read: Read<CertifiedElection>): object {
+  const { record, height, time } = read.value
+  const { uuid, name, description, questions, opensAt, closesAt } = record.draft
+  const waiting = waitingText(read.value)
+  return {
+    ...{ uuid, name, description, phase: record.phase },
+    ...(record.reason !== undefined && { reason: record.reason }),
+    ...(waiting !== undefined && { waiting }),
+    missing: missingNames(read.value),
+    ...{ opensAt: isoTime(opensAt), closesAt: isoTime(closesAt), questions },
+    ...turnoutView(record),
+    ...{ height, time: isoTime(time), certificate: electionCertificate(read, uuid) },
+  }
+}
+
+/** The result of an election. */
+export function resultView(read: Read<CertifiedElection & { readonly result: Counts }>): object {
+  const { record, height, time } = read.value
+  const { uuid, name } = record.draft
+  return {
+    ...{ uuid, name, phase: record.phase, questions: votesView(recordFigures(record)) },
+    ...turnoutView(record),
+    ...{ height, time: isoTime(time), certificate: electionCertificate(read, uuid) },
+  }
+}
+
+/** The file of factor proofs, which `psephos audit` takes with the archive. */
+export function proofsView(record: ElectionRecord): object {
+  const proofs = factorProofsOf(record)
+  if (proofs === undefined)
+    throw new ApiError(
+      'no-proofs',
+      'this election was decrypted before protocol version 4 and has no factor proofs',
+    )
+  return proofsJson(proofs)
+}
+
+/** A poll with its electorates and the sum of their results. */
+export function pollView(read: Read<CertifiedPoll>): object {
+  const { id, name, electorates, isComplete, sum, paper, otherDescriptions } = read.value
+  const figures = pollFigures(read.value)
+  return {
+    ...{ id, name, isComplete },
+    ...(otherDescriptions && { otherDescriptions }),
+    ...(figures && {
+      questions: votesView({
+        ...figures,
+        ...(sum && { result: sum }),
+        ...(paper && { paper: { struck: 0, undecided: 0, leftOut: 0, ...figures.paper, totals: paper } }),
+      }),
+    }),
+    electorates: electorates.map((one) => {
+      const { record, height, time } = one.read
+      const { uuid } = record.draft
+      return {
+        ...{ electorate: one.name, uuid, phase: record.phase },
+        ...(one.result && { questions: votesView(recordFigures(record)) }),
+        ...turnoutView(record),
+        ...{ height, time: isoTime(time), certificate: electionCertificate(read, uuid) },
+      }
+    }),
+    // Proves that the next number has no election, or shows a stray one. The id decides where a poll ends.
+    end: electionCertificate(read, electorateUuid(id, electorates.length)),
+  }
+}
+
+function turnoutView(record: ElectionRecord): object {
+  const { roll, voted, ballots, paper } = recordFigures(record)
+  return { voters: roll?.voters ?? 0, voted, votedOnPaper: paper?.struck ?? 0, ballots }
+}
+
+/** The votes for each answer. Rankings and grades are counted by the method of their question. */
+function votesView(figures: Pick<Figures, 'questions' | 'result' | 'numbers' | 'paper'>): readonly object[] {
+  const { questions, result, numbers, paper } = figures
+  const [all, onPaper] = [allVotes(figures), paper?.totals?.counts]
+  const votes = (i: number, k: number): object => ({
+    electronic: Number(result?.[i]?.[k] ?? 0n),
+    ...(onPaper && { paper: Number(onPaper[i]?.[k] ?? 0n) }),
+    sum: Number(all?.[i]?.[k] ?? 0n),
+  })
+  return questions.map((question, i) => {
+    if (isNumbers(question)) {
+      const answers = question.answers.map((answer) => ({ answer }))
+      return {
+        question: question.question,
+        answers,
+        count: numbersView(question, numbers?.[i] ?? [], hasPaperBallots(figures)),
+      }
+    }
+    const isBlank = 'blank' in question && question.blank
+    const names = choiceNames(question, '').slice(isBlank ? 1 : 0)
+    return {
+      question: question.question,
+      answers: names.map((answer, k) => ({ answer, ...votes(i, isBlank ? k + 1 : k) })),
+      // Blank votes come first in a result.
+      ...(isBlank && { blank: votes(i, 0) }),
+    }
+  })
+}
+
+function electionCertificate(read: Read<unknown>, uuid: string): Certificate | undefined {
+  const [chunk] = read.answerTo('election', encodeUuid(uuid))
+  return chunk && certificateIn(chunk)
+}
+
+/** The list comes in pieces, each under a header of its own. In each, the first proof stands in the certificate, and the others follow. */
+function listCertificates(read: Read<unknown>, length: number): readonly object[] {
+  const found: object[] = []
+  let from = 0
+  while (from < length) {
+    const [first, ...others] = read.answerTo('elections', encodeElectionsRequest({ from }))
+    if (first === undefined) break
+    const { proof, ...head } = certificateIn(first)
+    found.push({ from, ...head, proofs: [proof, ...others.map(toBase64)] })
+    from += 1 + others.length
+  }
+  return found
+}
+
+function certificateIn(chunk: Uint8Array): Certificate {
+  const { head, proof } = unwrap(decodeCertifiedAnswer(chunk))
+  return { header: toBase64(head.header), signatures: toBase64(head.certificate), proof: toBase64(proof) }
+}
+
+function isoTime(ms: number): string {
+  return new Date(calendarTime(ms)).toISOString()
+}

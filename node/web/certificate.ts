@@ -1,0 +1,76 @@
+/** The certificate with which the server proves its name to browsers: read from files, and checked before it is used. */
+import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto'
+import { readFile } from 'node:fs/promises'
+import { isIP } from 'node:net'
+import { resolve } from 'node:path'
+import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
+import type { PagesSettings } from './settings.ts'
+
+/** A certificate with its chain, and its private key, both in PEM. */
+export interface Certificate {
+  readonly cert: Buffer
+  readonly key: Buffer
+  /** When it expires, in milliseconds since 1970. */
+  readonly expiresAt: number
+}
+
+/** Why the files cannot be used. The code is the setting that names the faulty file, and the sentence says what to do. */
+export type CertificateFault = Refusal<'certificate' | 'key'>
+
+/** Reads and checks the files of the settings. Relative paths start at `directory`. Undefined if the settings name none, because a proxy provides TLS. */
+export async function readCertificate(
+  directory: string,
+  { certificate, key, address }: Pick<PagesSettings, 'certificate' | 'key' | 'address'>,
+  now: number = Date.now(),
+): Promise<Result<Certificate | undefined, CertificateFault>> {
+  if (certificate === undefined || key === undefined || address === undefined) return ok(undefined)
+  const paths = { certificate: resolve(directory, certificate), key: resolve(directory, key) }
+  const refused = (setting: CertificateFault['code'], reason: string): Result<never, CertificateFault> =>
+    refuse(setting, `${paths[setting]} ${reason}`)
+  const contents: Record<string, Buffer> = {}
+  for (const setting of ['certificate', 'key'] as const) {
+    try {
+      contents[setting] = await readFile(paths[setting])
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException
+      return refused(setting, `cannot be read (${code}): the user of the node must be able to read it`)
+    }
+  }
+  const { certificate: cert, key: secret } = contents as { certificate: Buffer; key: Buffer }
+  const parsed = parsedAs(() => new X509Certificate(cert))
+  if (parsed === undefined) return refused('certificate', 'is not a certificate in PEM')
+  const privateKey = parsedAs<KeyObject>(() => createPrivateKey(secret))
+  if (privateKey === undefined) return refused('key', 'is not a private key in PEM without a passphrase')
+  if (!parsed.checkPrivateKey(privateKey))
+    return refused(
+      'key',
+      `does not belong to the certificate ${paths.certificate}: name the two that were made together`,
+    )
+  const [begins, expiresAt] = [Date.parse(parsed.validFrom), Date.parse(parsed.validTo)]
+  if (now >= expiresAt) return refused('certificate', `expired on ${dateOf(expiresAt)}: renew it`)
+  if (now < begins)
+    return refused(
+      'certificate',
+      `is valid from ${dateOf(begins)} on: use an older one, or set the clock of this machine`,
+    )
+  const host = new URL(address).hostname.replace(/^\[|\]$/g, '')
+  if ((isIP(host) === 0 ? parsed.checkHost(host) : parsed.checkIP(host)) === undefined)
+    return refused('certificate', `is for ${namesIn(parsed)}, not for ${host}: get one for this name`)
+  return ok({ cert, key: secret, expiresAt })
+}
+
+function parsedAs<T>(parse: () => T): T | undefined {
+  try {
+    return parse()
+  } catch {
+    return undefined
+  }
+}
+
+function dateOf(time: number): string {
+  return new Date(time).toISOString().slice(0, 10)
+}
+
+function namesIn({ subjectAltName, subject }: X509Certificate): string {
+  return (subjectAltName ?? subject).replaceAll(/(?:DNS|IP Address):/g, '').slice(0, 200)
+}

@@ -1,0 +1,99 @@
+/**
+ * All files of a site: the built pages (`scripts/build/pages.ts`), which are the same everywhere, the settings of the site, and the genesis file of its
+ * network. A node serves them; `psephos pages export` writes them, and `psephos pages check` compares them with what a server sends.
+ */
+import { createHash } from 'node:crypto'
+import { existsSync } from 'node:fs'
+import { readdir, readFile } from 'node:fs/promises'
+import { extname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { SITE_FILE, type Site } from '../../client/site.ts'
+import { fromUtf8, utf8 } from '../../core/base/index.ts'
+import { cachingOf, type Headers, siteHeaders } from './headers.ts'
+
+/** The name of the genesis file, beside the pages. */
+export const GENESIS_FILE = 'genesis.json'
+
+/** What differs between two sites. */
+export interface SiteOptions {
+  readonly site: Site
+  /** The bytes of the genesis file. */
+  readonly genesis: Uint8Array
+  /** The address that people use, such as `https://vote.town.example/`. */
+  readonly address?: string | undefined
+  /** The directory of the built pages. Default: those of this release. */
+  readonly directory?: string | undefined
+}
+
+/** A file of a site. */
+export interface SiteFile {
+  /** Its name below the address of the site. `index.html` is also served at the address itself. */
+  readonly name: string
+  readonly content: Uint8Array
+  /** All headers with which it must arrive, except those that describe the transfer. */
+  readonly headers: Headers
+  /** A weak one (RFC 9110, 8.8.3), because it is the same for the compressed content. */
+  readonly etag: string
+  /** The content as the build compressed it for browsers (RFC 7932). Missing if it was not worth it. */
+  readonly brotli?: Uint8Array | undefined
+}
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+  '.svg': 'image/svg+xml',
+  '.json': 'application/json; charset=utf-8',
+}
+/** Ends the names of the compressed files that the build writes beside the others. */
+const BROTLI = '.br'
+
+/** Returns the files of a site by name, each with its headers. */
+export async function siteFiles(options: SiteOptions): Promise<ReadonlyMap<string, SiteFile>> {
+  const { site, genesis, address, directory = pagesDirectory() } = options
+  const built = await readBuilt(directory)
+  const contents = new Map([
+    ...[...built].filter(([name]) => !name.endsWith(BROTLI)),
+    [SITE_FILE, utf8(JSON.stringify(site))] as const,
+    [GENESIS_FILE, genesis] as const,
+  ])
+  const common = siteHeaders({ site, address, trustedTypes: policiesIn(contents) })
+  const fileOf = (name: string, content: Uint8Array): SiteFile => {
+    const type = TYPES[extname(name)] ?? 'application/octet-stream'
+    const etag = `W/"${createHash('sha256').update(content).digest('base64url').slice(0, 22)}"`
+    const headers = { 'content-type': type, 'cache-control': cachingOf(name), ...common }
+    return { name, content, headers, etag, brotli: built.get(`${name}${BROTLI}`) }
+  }
+  return new Map([...contents].map(([name, content]) => [name, fileOf(name, content)]))
+}
+
+/** The directory of the built pages: beside the compiled command, or in the `dist/` of a checkout. */
+function pagesDirectory(): string {
+  const places = ['../pages', '../../dist/pages'].map((place) =>
+    fileURLToPath(new URL(place, import.meta.url)),
+  )
+  const found = places.find((place) => existsSync(join(place, 'manifest.json')))
+  if (found !== undefined) return found
+  throw new Error(
+    `there are no pages in ${places[0]}: build them with npm run build, or install psephos again`,
+  )
+}
+
+async function readBuilt(directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
+  const names = (await readdir(directory)).sort()
+  const files = names.map(
+    async (name) => [name, new Uint8Array(await readFile(join(directory, name)))] as const,
+  )
+  return new Map(await Promise.all(files))
+}
+
+/** Finds the policies for trusted types that the scripts create, so that the headers allow these and no others. */
+function policiesIn(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
+  const scripts = [...files].filter(([name]) => name.endsWith('.js'))
+  const names = scripts.flatMap(([, content]) =>
+    [...(fromUtf8(content) ?? '').matchAll(/\.createPolicy\(["'`]([\w#=/@.%-]+)["'`]/g)].map(
+      (found) => found[1]!,
+    ),
+  )
+  return [...new Set(names)].sort()
+}

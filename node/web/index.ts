@@ -1,0 +1,12 @@
+/** Serves the web pages, and answers the questions of browsers and other software. */
+
+export { parseSite, SITE_FILE, type Site } from '../../client/site.ts'
+export { guardHttp, hostOfIp } from '../../network/index.ts'
+export { type CertificateFault, readCertificate } from './certificate.ts'
+export { WebError } from './error.ts'
+export { GENESIS_FILE, type SiteFile, type SiteOptions, siteFiles } from './files.ts'
+export type { Headers } from './headers.ts'
+export { type HttpAddress, httpSockets, parseHttpListen } from './listen.ts'
+export { Line, Room } from './request-queue.ts'
+export { type RunningWeb, startWeb, type WebOptions } from './server.ts'
+export { PAGES_SETTINGS, type PagesSettings, pagesFaults } from './settings.ts'

@@ -1,0 +1,30 @@
+/** Addresses on which HTTP is served, as people write them in settings. */
+import { isIP } from 'node:net'
+import type { Socket } from '../../network/multiaddrs.ts'
+
+/** Where to listen. */
+export interface HttpAddress extends Socket {
+  /** 0 picks any free port. */
+  readonly port: number
+  readonly isLoopback: boolean
+}
+
+/** Parses `HOST:PORT`, with an IPv6 address in brackets. Undefined if the text has another form. */
+export function parseHttpListen(text: string): HttpAddress | undefined {
+  const [, v6, other, digits] = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]\s/]+)):(\d{1,5})$/.exec(text) ?? []
+  const host = v6 ?? other
+  const port = Number(digits)
+  if (host === undefined || port > 65_535 || (v6 !== undefined && isIP(v6) !== 6)) return undefined
+  const isLoopback = host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'))
+  return { host, port, isLoopback }
+}
+
+/** The sockets that a place to listen on takes; none if there is no such place. `localhost` stands for two addresses. */
+export function httpSockets(place: string | undefined): readonly Socket[] {
+  const address = place === undefined ? undefined : parseHttpListen(place)
+  if (address === undefined) return []
+  const { host, port } = address
+  // Unlike libp2p, HTTP on all IPv6 addresses also listens on the IPv4 ones.
+  const hosts = host === '::' ? ['::', '0.0.0.0'] : host === 'localhost' ? ['127.0.0.1', '::1'] : [host]
+  return hosts.map((one) => ({ host: one, port }))
+}

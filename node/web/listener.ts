@@ -1,0 +1,128 @@
+/** The HTTP or HTTPS server with its limits on connections: how many there are, and how long each part of a request may take. */
+import { createServer, type RequestListener, type Server } from 'node:http'
+import { createServer as createTlsServer } from 'node:https'
+import type { AddressInfo, Socket } from 'node:net'
+import { guardHttp, hostOfIp } from '../../network/index.ts'
+import type { Certificate } from './certificate.ts'
+import { WebError } from './error.ts'
+import {
+  CROWDED_CONNECTIONS,
+  HEADERS_TIMEOUT_MS,
+  KEEP_ALIVE_MS,
+  MAX_CONNECTIONS,
+  MAX_HEADER_BYTES,
+  MAX_HOST_CONNECTIONS,
+  REQUEST_TIMEOUT_MS,
+  SILENCE_MS,
+} from './limits.ts'
+import { parseHttpListen } from './listen.ts'
+
+/** A server that listens. */
+export interface Listener {
+  readonly port: number
+  /** Number of open connections. */
+  readonly connections: () => number
+  /** Uses another certificate for new connections. */
+  readonly renew: (certificate: Certificate) => void
+  /** Closes all connections. */
+  readonly close: () => Promise<void>
+}
+
+/** Limits of a connection, with the names that Node.js gives them. */
+export interface ConnectionLimits {
+  readonly maxHeaderSize: number
+  readonly headersTimeout: number
+  readonly requestTimeout: number
+  readonly keepAliveTimeout: number
+  /** How often these are checked. */
+  readonly connectionsCheckingInterval: number
+  /** How long nothing may move. */
+  readonly silenceMs: number
+}
+
+const LIMITS: ConnectionLimits = {
+  maxHeaderSize: MAX_HEADER_BYTES,
+  headersTimeout: HEADERS_TIMEOUT_MS,
+  requestTimeout: REQUEST_TIMEOUT_MS,
+  keepAliveTimeout: KEEP_ALIVE_MS,
+  connectionsCheckingInterval: HEADERS_TIMEOUT_MS / 2,
+  silenceMs: SILENCE_MS,
+}
+
+/** Listens at `place` (HOST:PORT), with TLS if there is a certificate. Throws a `WebError` if that fails. */
+export async function listen(
+  place: string,
+  certificate: Certificate | undefined,
+  handler: RequestListener,
+  limits: ConnectionLimits = LIMITS,
+): Promise<Listener> {
+  const { host, port } = parseHttpListen(place)!
+  const tls =
+    certificate &&
+    createTlsServer({ ...limits, ...pemOf(certificate), handshakeTimeout: HEADERS_TIMEOUT_MS }, handler)
+  const server: Server = tls ?? createServer(limits, handler)
+  guardHttp(server, MAX_CONNECTIONS)
+  server.timeout = limits.silenceMs
+  const connections = countConnections(server)
+  await new Promise<void>((resolve, reject) => {
+    server.once('error', (error: NodeJS.ErrnoException) => reject(listenError(place, error)))
+    server.listen({ host, port, backlog: 1024 }, resolve)
+  })
+  return {
+    port: (server.address() as AddressInfo).port,
+    connections,
+    renew: (next) => tls?.setSecureContext(pemOf(next)),
+    close: async () => {
+      const closed = new Promise((resolve) => server.close(resolve))
+      server.closeAllConnections()
+      await closed
+    },
+  }
+}
+
+function pemOf({ cert, key }: Certificate): { readonly cert: Buffer; readonly key: Buffer } {
+  return { cert, key }
+}
+
+/** Counts connections, closes those of a host with too many, and makes room when it gets crowded. */
+function countConnections(server: Server): () => number {
+  const hosts = new Map<string, number>()
+  let all = 0
+  let crowdedAt = 0
+  server.on('connection', (socket: Socket) => {
+    const host = hostOfIp(socket.remoteAddress ?? '')
+    const ofHost = (hosts.get(host) ?? 0) + 1
+    // All connections of a proxy come from one host.
+    if (ofHost > MAX_HOST_CONNECTIONS && !isLocal(host)) return void socket.destroy()
+    hosts.set(host, ofHost)
+    all++
+    socket.once('close', () => {
+      all--
+      const left = hosts.get(host)! - 1
+      if (left === 0) hosts.delete(host)
+      else hosts.set(host, left)
+    })
+    if (all < CROWDED_CONNECTIONS || Date.now() < crowdedAt + 1000) return
+    crowdedAt = Date.now()
+    server.closeIdleConnections()
+  })
+  return () => all
+}
+
+/** Whether a host is this machine, on which a proxy may run. */
+export function isLocal(host: string): boolean {
+  return /^(?:::ffff:)?127\./.test(host) || host === '::1' || host === '0:0:0:0'
+}
+
+function listenError(place: string, error: NodeJS.ErrnoException): WebError {
+  if (error.code === 'EADDRINUSE')
+    return new WebError(
+      'address-in-use',
+      `the pages cannot be served on ${place}, which another program uses: set another pages.listen`,
+    )
+  const advice =
+    error.code === 'EACCES'
+      ? 'this user may not use ports below 1024: set a higher one, or grant CAP_NET_BIND_SERVICE'
+      : 'set another pages.listen'
+  return new WebError('address-invalid', `the pages cannot be served on ${place} (${error.code}): ${advice}`)
+}

@@ -1,0 +1,44 @@
+/** What the node and the thread that serves the pages tell each other, beside questions and answers. */
+
+import type { WebErrorCode } from './error.ts'
+import type { PagesSettings } from './settings.ts'
+import type { Question } from './thread-bridge.ts'
+
+/** What the thread gets at its start. */
+export interface ThreadOptions {
+  /** The node's home, at which relative paths in the settings start. */
+  readonly directory: string
+  readonly settings: PagesSettings
+  readonly networkId: Uint8Array
+  /** The bytes of the genesis file. */
+  readonly genesis: Uint8Array
+  /** The directory of the built pages. Default: those of this release. */
+  readonly pages?: string | undefined
+}
+
+/** Figures for metrics. */
+export interface Figures {
+  /** Requests since the last figures, by kind and outcome with a blank between. */
+  readonly requests: readonly (readonly [string, number])[]
+  /** Questions that wait for the node. */
+  readonly waiting: number
+  readonly connections: number
+  /** When the certificate expires, in milliseconds since 1970. */
+  readonly expiresAt: number | undefined
+}
+
+/** Levels of log lines from the thread. */
+export type Level = 'error' | 'warn' | 'info'
+
+/** Messages of the thread. The node sends only pieces of answers. */
+export type ToNode =
+  | Question
+  | { readonly kind: 'ready'; readonly port: number }
+  | { readonly kind: 'refused'; readonly code: WebErrorCode; readonly reason: string }
+  | {
+      readonly kind: 'log'
+      readonly level: Level
+      readonly message: string
+      readonly fields: Readonly<Record<string, unknown>>
+    }
+  | { readonly kind: 'figures'; readonly figures: Figures }

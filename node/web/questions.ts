@@ -1,0 +1,216 @@
+/**
+ * Answers the questions that clients ask over HTTP (`network/http/`). Of the questions that many ask at the same moment, the node sees one. The others wait in
+ * lines: short questions, ballots that are verified, and long answers, so that none of these holds up the others.
+ */
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { Readable } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
+import { concatAll, toHex } from '../../core/base/index.ts'
+import {
+  type Answerer,
+  answerBody,
+  endsAnswer,
+  NetworkError,
+  PROTOCOL_LIMITS,
+  type Protocol,
+} from '../../network/index.ts'
+import { ANSWER_HEADERS } from './headers.ts'
+import {
+  MAX_HELD_BYTES,
+  MAX_HELD_HOST_BYTES,
+  MAX_SHARED_BYTES,
+  MIN_HELD_PART_BYTES,
+  QUESTION_LINES,
+  READING_MS,
+  RETRY_AFTER_S,
+  SHARED_MS,
+} from './limits.ts'
+import { Line, Room } from './request-queue.ts'
+import { SharedAnswers } from './shared-answers.ts'
+import { UnreadAnswers } from './unread.ts'
+
+/** How a request ended, for metrics. */
+export type Outcome = 'done' | 'busy' | 'invalid' | 'failed'
+
+type LineName = keyof typeof QUESTION_LINES
+
+/**
+ * Questions about the chain alone: everybody gets the same answer. `acts` is not shared, because its answer
+ * has no height. An older one would look as if this node left out an act of the client's record.
+ */
+const SHARED: ReadonlySet<Protocol> = new Set<Protocol>([
+  ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
+])
+const LONG: ReadonlySet<Protocol> = new Set<Protocol>(['archive', 'blocks', 'left-out', 'transactions'])
+const HEADERS = { ...ANSWER_HEADERS, 'content-type': 'application/octet-stream', 'cache-control': 'no-store' }
+/** Who asks for an answer that is shared. */
+const EVERYBODY = 'everybody'
+
+/** Answers questions to the node. */
+export class Questions {
+  /** The server's other answers count here, too. */
+  readonly unread: UnreadAnswers = new UnreadAnswers()
+  readonly #ask: Answerer
+  readonly #lines: Readonly<Record<LineName, Line>> = {
+    short: new Line(QUESTION_LINES.short),
+    ballots: new Line(QUESTION_LINES.ballots),
+    own: new Line(QUESTION_LINES.own),
+    long: new Line(QUESTION_LINES.long),
+  }
+  readonly #room = new Room(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
+  readonly #shared = new SharedAnswers<Uint8Array>(SHARED_MS, MAX_SHARED_BYTES, ({ length }) => length)
+
+  constructor(ask: Answerer) {
+    this.#ask = ask
+  }
+
+  /** Number of questions that wait. */
+  get waiting(): number {
+    return Object.values(this.#lines).reduce((sum, line) => sum + line.length, 0)
+  }
+
+  /** Answers a request of `host`, which is a name that reveals nothing. */
+  async serve(
+    protocol: Protocol,
+    host: string,
+    request: IncomingMessage,
+    response: ServerResponse,
+  ): Promise<Outcome> {
+    if (request.method !== 'POST') {
+      response.writeHead(405, { ...HEADERS, allow: 'POST' }).end()
+      return 'invalid'
+    }
+    const closed = new AbortController()
+    response.once('close', () => closed.abort())
+    let isDisplaced = false
+    const end = (): void => {
+      isDisplaced = true
+      response.destroy()
+    }
+    const held = { host, end }
+    const take = (bytes: number): boolean => !isDisplaced && this.#room.take(held, bytes)
+    try {
+      const body = await readBody(request, PROTOCOL_LIMITS[protocol].requestBytes, take)
+      if (body === 'too-long') {
+        response.writeHead(413, { ...HEADERS, connection: 'close' }).end()
+        return 'invalid'
+      }
+      const question = { protocol, host, body, signal: closed.signal }
+      const isAnswered = body !== 'no-room' && (await this.#answer({ ...question, body }, response))
+      if (!isAnswered) refuseBusy(response)
+      return isAnswered ? 'done' : 'busy'
+    } catch (error) {
+      if (isDisplaced) return 'busy'
+      throw error
+    } finally {
+      this.#room.give(held)
+    }
+  }
+
+  /** Asks the node short questions for the server itself, in a line of their own. */
+  readonly ask: Answerer = (...question) => this.#askAlone(...question)
+
+  async *#askAlone(...question: Parameters<Answerer>): AsyncGenerator<Uint8Array> {
+    const leave = await this.#lines.own.enter(question[1], question[3])
+    if (leave === undefined) throw new NetworkError('refused', 'busy: too many others ask this node')
+    try {
+      yield* this.#ask(...question)
+    } finally {
+      leave()
+    }
+  }
+
+  /** Returns the whole answer in frames, as its clients get it. Undefined if the line is too long. */
+  async #whole(question: Question, end: () => void): Promise<Uint8Array | undefined> {
+    const { protocol, host, body, signal } = question
+    const key = SHARED.has(protocol) ? `${protocol} ${toHex(body)}` : undefined
+    const known = key === undefined ? undefined : this.#shared.known(key)
+    if (known !== undefined) return known
+    // The sender decides how long a submission takes, so another host can get its place.
+    const leave = await (protocol === 'submit'
+      ? this.#lines.ballots.enter(host, signal, end)
+      : this.#lines.short.enter(host, signal))
+    if (leave === undefined) return undefined
+    try {
+      if (key === undefined) return await collected(this.#body(question))
+      // The answer is for others, too, so it goes on if this browser leaves.
+      const common = { ...question, host: EVERYBODY, signal: new AbortController().signal }
+      // A refusal is not shared. Otherwise a stranger could ask for a block just before it is final.
+      const shared = await this.#shared.get(key, () => this.#unlessRefused(common))
+      return shared ?? (await collected(this.#body(question)))
+    } finally {
+      leave()
+    }
+  }
+
+  async #unlessRefused(question: Question): Promise<Uint8Array | undefined> {
+    const frames: Uint8Array[] = []
+    for await (const frame of this.#body(question)) frames.push(frame)
+    return endsAnswer(frames.at(-1)!) ? concatAll(frames) : undefined
+  }
+
+  /** Sends the answer; false if the line is too long, or too much is unread. */
+  async #answer(question: Question, response: ServerResponse): Promise<boolean> {
+    const { protocol, host, signal } = question
+    if (LONG.has(protocol)) {
+      const leave = await this.#lines.long.enter(host, signal, () => response.destroy())
+      if (leave === undefined) return false
+      // The node has a rule of its own for those who read archives slowly.
+      const timer = protocol === 'archive' ? undefined : setTimeout(() => response.destroy(), READING_MS)
+      try {
+        response.writeHead(200, HEADERS)
+        await pipeline(Readable.from(this.#body(question), { objectMode: false }), response)
+        return true
+      } finally {
+        clearTimeout(timer)
+        leave()
+      }
+    }
+    const answer = await this.#whole(question, () => response.destroy())
+    if (answer === undefined || !this.unread.admit(host, answer.length, response)) return false
+    response.writeHead(200, { ...HEADERS, 'content-length': answer.length }).end(answer)
+    return true
+  }
+
+  #body({ protocol, host, body, signal }: Question): AsyncGenerator<Uint8Array> {
+    const chunks = (ended: AbortSignal): AsyncIterable<Uint8Array> => this.#ask(protocol, host, body, ended)
+    // The node's side logs failures.
+    return answerBody(protocol, chunks, { signal, onFailure: () => undefined })
+  }
+}
+
+interface Question {
+  readonly protocol: Protocol
+  readonly host: string
+  readonly body: Uint8Array
+  readonly signal: AbortSignal
+}
+
+async function collected(answer: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
+  const parts: Uint8Array[] = []
+  for await (const part of answer) parts.push(part)
+  return concatAll(parts)
+}
+
+/** Tells a client to come again. Ours asks another node instead. */
+export function refuseBusy(response: ServerResponse): void {
+  response.writeHead(503, { ...HEADERS, 'retry-after': String(RETRY_AFTER_S) }).end()
+}
+
+/** Reads a request of at most so many bytes, as long as there is room for them. */
+async function readBody(
+  request: IncomingMessage,
+  maxBytes: number,
+  take: (bytes: number) => boolean,
+): Promise<Uint8Array | 'too-long' | 'no-room'> {
+  if (Number(request.headers['content-length'] ?? 0) > maxBytes) return 'too-long'
+  const parts: Uint8Array[] = []
+  let length = 0
+  for await (const part of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>) {
+    length += part.length
+    if (length > maxBytes) return 'too-long'
+    if (!take(Math.max(part.length, MIN_HELD_PART_BYTES))) return 'no-room'
+    parts.push(part)
+  }
+  return concatAll(parts)
+}

@@ -1,0 +1,183 @@
+/**
+ * The line in which questions wait for the node. Hosts take turns, so that one that asks much delays mostly itself. A question that cannot be answered soon is
+ * refused at once, because the browser can ask another node.
+ */
+import { assert } from '../../core/base/index.ts'
+import { displace, type Holder } from '../../network/index.ts'
+import { PATIENCE_MS } from './limits.ts'
+
+/** How many questions a line lets through, and how many wait. */
+export interface LineLimits {
+  /** Questions that are answered at the same time. */
+  readonly atOnce: number
+  /** How many of them may be of one host. */
+  readonly atOncePerHost: number
+  readonly waiting: number
+  readonly waitingPerHost: number
+}
+
+/** Gives the place back for the next question. */
+export type Leave = () => void
+
+type Turn = (hasPlace: boolean) => void
+
+/** A line with places for some questions at once. */
+export class Line {
+  readonly #limits: LineLimits
+  readonly #patienceMs: number
+  /** The waiting questions of each host. The host that was served last comes last. */
+  readonly #hosts = new Map<string, Set<Turn>>()
+  /** The questions of each host that are answered now. */
+  readonly #served = new Map<string, number>()
+  /** All waiting questions, the newest last. */
+  readonly #waiting = new Set<Holder>()
+  /** The questions that are answered now, and can lose their place. */
+  readonly #endable = new Set<Holder>()
+  #answered = 0
+
+  constructor(limits: LineLimits, patienceMs: number = PATIENCE_MS) {
+    assert(limits.waitingPerHost <= limits.waiting, 'a host waits within the line')
+    this.#limits = limits
+    this.#patienceMs = patienceMs
+  }
+
+  /** Number of questions that wait. */
+  get length(): number {
+    return this.#waiting.size
+  }
+
+  /**
+   * Resolves when it is this question's turn. Resolves to undefined if the wait is too long, the signal
+   * aborted, or the line full and this host has about as many waiting as any other. A question whose asker
+   * decides how long it takes gives `end`, which is called if another host gets its place.
+   */
+  enter(host: string, signal?: AbortSignal, end?: () => void): Promise<Leave | undefined> {
+    const { atOncePerHost, waiting, waitingPerHost } = this.#limits
+    const ofHost = this.#hosts.get(host) ?? new Set<Turn>()
+    if (signal?.aborted) return Promise.resolve(undefined)
+    const isWithinShare = (this.#served.get(host) ?? 0) < atOncePerHost
+    if (this.#hasPlace(host) || (isWithinShare && displace(this.#endable, host) !== undefined))
+      return Promise.resolve(this.#place(host, end))
+    if (ofHost.size >= waitingPerHost) return Promise.resolve(undefined)
+    if (this.length >= waiting && displace(this.#waiting, host) === undefined)
+      return Promise.resolve(undefined)
+    return new Promise((resolve) => {
+      const giveUp = (): void => turn(false)
+      const holder = { host, end: giveUp }
+      const timer = setTimeout(giveUp, this.#patienceMs)
+      const turn: Turn = (hasPlace) => {
+        clearTimeout(timer)
+        signal?.removeEventListener('abort', giveUp)
+        ofHost.delete(turn)
+        if (ofHost.size === 0) this.#hosts.delete(host)
+        this.#waiting.delete(holder)
+        resolve(hasPlace ? this.#place(host, end) : undefined)
+      }
+      signal?.addEventListener('abort', giveUp, { once: true })
+      this.#hosts.set(host, ofHost.add(turn))
+      this.#waiting.add(holder)
+    })
+  }
+
+  #hasPlace(host: string): boolean {
+    const { atOnce, atOncePerHost } = this.#limits
+    return this.#answered < atOnce && (this.#served.get(host) ?? 0) < atOncePerHost
+  }
+
+  #place(host: string, end: (() => void) | undefined): Leave {
+    this.#answered++
+    this.#served.set(host, (this.#served.get(host) ?? 0) + 1)
+    let isLeft = false
+    const free = (): void => {
+      isLeft = true
+      this.#endable.delete(holder)
+      this.#answered--
+      const left = this.#served.get(host)! - 1
+      if (left === 0) this.#served.delete(host)
+      else this.#served.set(host, left)
+    }
+    const lose = (): void => {
+      free()
+      end?.()
+    }
+    const holder = { host, end: lose }
+    if (end !== undefined) this.#endable.add(holder)
+    return () => {
+      if (isLeft) return
+      free()
+      this.#next()
+    }
+  }
+
+  /** Gives the free place to the first host that may have it. */
+  #next(): void {
+    for (const [host, turns] of this.#hosts) {
+      if (!this.#hasPlace(host)) continue
+      // The host goes to the end of the map.
+      this.#hosts.delete(host)
+      this.#hosts.set(host, turns)
+      const [turn] = turns
+      turn?.(true)
+      return
+    }
+  }
+}
+
+/** The requests of one host with their bytes, the newest last. */
+interface Share {
+  readonly requests: Map<Held, number>
+  bytes: number
+}
+
+/** A request in memory. */
+export interface Held {
+  readonly host: string
+  /** Ends the request, because another host gets its room. */
+  readonly end: () => void
+}
+
+/** Counts the bytes of requests in memory, in all and for each host. */
+export class Room {
+  readonly #most: number
+  readonly #mostPerHost: number
+  readonly #hosts = new Map<string, Share>()
+  #bytes = 0
+
+  constructor(most: number, mostPerHost: number) {
+    this.#most = most
+    this.#mostPerHost = mostPerHost
+  }
+
+  /**
+   * Takes room for more bytes of a request. In a full room, the host with the most bytes loses its newest
+   * request. False if this host would then have the most, or more than one host may.
+   */
+  take(request: Held, bytes: number): boolean {
+    const share = this.#hosts.get(request.host) ?? { requests: new Map<Held, number>(), bytes: 0 }
+    if (share.bytes + bytes > this.#mostPerHost) return false
+    while (this.#bytes + bytes > this.#most) {
+      let largest = share
+      for (const other of this.#hosts.values()) if (other.bytes > largest.bytes) largest = other
+      if (largest.bytes <= share.bytes + bytes) return false
+      const newest = [...largest.requests.keys()].at(-1)!
+      this.give(newest)
+      newest.end()
+    }
+    share.requests.set(request, (share.requests.get(request) ?? 0) + bytes)
+    share.bytes += bytes
+    this.#hosts.set(request.host, share)
+    this.#bytes += bytes
+    return true
+  }
+
+  /** Gives back all room that a request still has. */
+  give(request: Held): void {
+    const share = this.#hosts.get(request.host)
+    const bytes = share?.requests.get(request)
+    if (share === undefined || bytes === undefined) return
+    share.requests.delete(request)
+    share.bytes -= bytes
+    this.#bytes -= bytes
+    if (share.requests.size === 0) this.#hosts.delete(request.host)
+  }
+}

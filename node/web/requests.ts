@@ -1,0 +1,109 @@
+/** Finds out what a request wants, and has it answered: a file of the pages, or a question to the node. */
+import { createHmac } from 'node:crypto'
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { isIP } from 'node:net'
+import { hostOfIp, WEB_PROTOCOLS, webPath } from '../../network/index.ts'
+import type { Api } from './api/addresses.ts'
+import type { Headers } from './headers.ts'
+import { type Outcome, type Questions, refuseBusy } from './questions.ts'
+import { type ReadyFile, sendFile } from './static.ts'
+import { translationsAt } from './translations.ts'
+
+/** The kinds of requests, for metrics. */
+export type RequestKind = 'file' | 'question' | 'api'
+
+/** The path of the addresses for software. */
+const API = 'api/'
+
+/** What the server answers with. */
+export interface Site {
+  readonly networkId: Uint8Array
+  readonly files: ReadonlyMap<string, ReadyFile>
+  /** The headers of answers that are no file. */
+  readonly headers: Headers
+  /** The address that people use. */
+  readonly address?: string | undefined
+  /** Whether a proxy stands before the server, and says who asks. */
+  readonly isProxied: boolean
+  readonly questions: Questions
+  /** The node's home, which has the translations of elections. */
+  readonly home: string
+  /** Answers the addresses below `api/`. */
+  readonly api: Api
+  /** A key that makes names of hosts, so that a name does not reveal the address. */
+  readonly secret: Uint8Array
+  readonly count: (kind: RequestKind, outcome: Outcome) => void
+}
+
+/** Returns the function that answers all requests. */
+export function createHandler(site: Site): (request: IncomingMessage, response: ServerResponse) => void {
+  const { networkId, address, count } = site
+  const protocols = new Map(WEB_PROTOCOLS.map((protocol) => [webPath(networkId, protocol), protocol]))
+  const base = address === undefined ? '/' : new URL(address).pathname.replace(/\/*$/, '/')
+
+  return (request, response) => {
+    const path = pathBelow(base, request.url ?? '')
+    const protocol = protocols.get(path)
+    const kind = protocol !== undefined ? 'question' : path.startsWith(API) ? 'api' : 'file'
+    const answered =
+      protocol === undefined
+        ? serveFile(site, path, request, response)
+        : site.questions.serve(protocol, nameOf(site, request), request, response)
+    answered.then(
+      (outcome) => count(kind, outcome),
+      () => {
+        response.destroy()
+        count(kind, 'failed')
+      },
+    )
+  }
+}
+
+/** A proxy may pass on the path with or without the one of the address. */
+function pathBelow(base: string, url: string): string {
+  const path = url.replace(/[?#].*$/s, '')
+  return path.startsWith(base) ? path.slice(base.length) : path.replace(/^\//, '')
+}
+
+async function serveFile(
+  site: Site,
+  path: string,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<Outcome> {
+  const { files, headers, home, api, questions } = site
+  const isRead = request.method === 'GET' || request.method === 'HEAD'
+  const file = files.get(path === '' ? 'index.html' : path) ?? (await translationsAt(home, path, headers))
+  const found = path.startsWith(API)
+    ? await api(path.slice(API.length), isRead)
+    : file && { status: 200, file }
+  if (found !== undefined && (isRead || found.status !== 200)) {
+    // The files of the pages are in memory anyway.
+    const bytes = found.file === files.get(path || 'index.html') ? 0 : found.file.content.length
+    if (!questions.unread.admit(nameOf(site, request), bytes, response)) {
+      refuseBusy(response)
+      return 'busy'
+    }
+    sendFile(found.file, request, response, found.status)
+    return found.status === 200 ? 'done' : found.status === 503 ? 'busy' : 'invalid'
+  }
+  const text = { ...headers, 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' }
+  if (found === undefined) response.writeHead(404, text).end('There is no such page.\n')
+  else response.writeHead(405, { ...text, allow: 'GET, HEAD' }).end('This page can only be read.\n')
+  return 'invalid'
+}
+
+/** Returns a name for the host that asks, which does not reveal its address. */
+function nameOf({ secret, isProxied }: Site, request: IncomingMessage): string {
+  const name = createHmac('sha256', secret).update(hostOf(request, isProxied)).digest('hex').slice(0, 16)
+  return `web-${name}`
+}
+
+/** The host that asks. A proxy adds it at the end of a header. */
+function hostOf({ headers, socket }: IncomingMessage, isProxied: boolean): string {
+  const forwarded = isProxied
+    ? [headers['x-forwarded-for'] ?? []].flat().join(',').split(',').at(-1)?.trim()
+    : ''
+  // Anybody could write the header if the proxy does not.
+  return hostOfIp(forwarded !== undefined && isIP(forwarded) !== 0 ? forwarded : (socket.remoteAddress ?? ''))
+}

@@ -1,0 +1,126 @@
+/**
+ * Serves the web pages on a thread of its own (`web-worker.ts`), and answers the thread's questions about the chain. If the thread dies, the node goes on, and
+ * another thread takes its place.
+ */
+import { setTimeout as wait } from 'node:timers/promises'
+import type { Worker } from 'node:worker_threads'
+import type { Registry } from 'prom-client'
+import type { Answerer } from '../../network/index.ts'
+import { WebError } from './error.ts'
+import { RESTART_MAX_MS, RESTART_MS } from './limits.ts'
+import type { Figures, Level, ThreadOptions, ToNode } from './messages.ts'
+import { answerThread } from './thread-bridge.ts'
+
+/** What the server serves, and what it needs of the node. */
+export interface WebOptions extends ThreadOptions {
+  /** Answers questions about the chain. */
+  readonly answer: Answerer
+  readonly logger: Readonly<
+    Record<Level, (message: string, fields?: Readonly<Record<string, unknown>>) => void>
+  >
+  /** Starts the program of this name that lies beside a module. */
+  readonly startThread: (program: string, from: string, data: unknown) => Worker
+  /** For metrics, if there are any. */
+  readonly registry?: Registry | undefined
+}
+
+/** A running server. */
+export interface RunningWeb {
+  /** The address that people use. */
+  readonly url: string
+  /** Where it listens. */
+  readonly port: number
+  stop(): Promise<void>
+}
+
+/** Starts the server. Rejects with a `WebError` if it cannot serve the pages. */
+export async function startWeb(options: WebOptions): Promise<RunningWeb> {
+  const { settings, logger, registry } = options
+  // Loaded on demand, because commands that read the settings of the pages have no metrics.
+  const figures = registry && (await import('./metrics.ts')).createFigures(registry)
+  const first = await serve(options, settings.listen, figures)
+  // A thread that takes the place of another one gets the same port, also if any was wanted at first.
+  const listen = settings.listen.replace(/\d+$/, String(first.port))
+  const url = settings.address ?? `http://${listen}/`
+  logger.info('serving pages', { url })
+  const stopping = new AbortController()
+  let thread: Thread | undefined = first
+  const keepServing = async (): Promise<void> => {
+    let pauseMs = RESTART_MS
+    while (thread !== undefined) {
+      const reason = (await thread.ended).message
+      thread = undefined
+      while (thread === undefined && !stopping.signal.aborted) {
+        logger.error('the web pages are not served, and start again', { reason, inMs: pauseMs })
+        await wait(pauseMs, undefined, { signal: stopping.signal }).catch(() => undefined)
+        if (stopping.signal.aborted) return
+        pauseMs = Math.min(2 * pauseMs, RESTART_MAX_MS)
+        thread = await serve(options, listen, figures).catch(() => undefined)
+      }
+      if (thread === undefined) return
+      logger.info('serving pages again')
+      pauseMs = RESTART_MS
+    }
+  }
+  const kept = keepServing()
+  return {
+    url,
+    port: first.port,
+    stop: async () => {
+      stopping.abort()
+      await thread?.stop()
+      await kept
+    },
+  }
+}
+
+/** A thread that serves the pages. */
+interface Thread {
+  readonly port: number
+  /** Resolves with the reason when the thread has ended. */
+  readonly ended: Promise<Error>
+  stop(): Promise<unknown>
+}
+
+/** Starts a thread, and resolves when it serves the pages at `listen`. */
+function serve(
+  { startThread, answer, logger, settings, directory, networkId, genesis, pages }: WebOptions,
+  listen: string,
+  figures: ((figures: Figures) => void) | undefined,
+): Promise<Thread> {
+  const data: ThreadOptions = { directory, networkId, genesis, pages, settings: { ...settings, listen } }
+  const worker = startThread('web-worker', import.meta.url, data)
+  const questions = answerThread(
+    (piece, buffers) => worker.postMessage(piece, buffers),
+    answer,
+    (protocol, error) => logger.error('a question of a web page failed', { protocol, reason: String(error) }),
+  )
+  let failure = new WebError('failed', 'the thread of the web pages ended')
+  const ended = new Promise<Error>((resolve) => {
+    worker.once('error', (error) => {
+      failure = new WebError('failed', error.message, error)
+    })
+    worker.once('exit', () => {
+      questions.stop()
+      resolve(failure)
+    })
+  })
+  return new Promise((resolve, reject) => {
+    void ended.then(reject)
+    worker.on('message', (message: ToNode) => {
+      switch (message.kind) {
+        case 'ready':
+          return resolve({ port: message.port, ended, stop: () => worker.terminate() })
+        case 'refused':
+          failure = new WebError(message.code, message.reason)
+          return void worker.terminate()
+        case 'log':
+          return logger[message.level](message.message, message.fields)
+        case 'figures':
+          return figures?.(message.figures)
+        default:
+          return questions.take(message)
+      }
+    })
+  })
+}

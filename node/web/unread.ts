@@ -1,0 +1,27 @@
+/** Limits the answers that stay in memory until their clients have read them. */
+import type { ServerResponse } from 'node:http'
+import { MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES, READING_MS, SMALL_ANSWER_BYTES } from './limits.ts'
+import { Room } from './request-queue.ts'
+
+/** The answers that are sent, and not yet read. */
+export class UnreadAnswers {
+  readonly #room = new Room(MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES)
+
+  /**
+   * Counts an answer until its response closes, and ends the response if it is read too slowly. False if the
+   * answer must not be sent, because there is no room for it or its client has left.
+   */
+  admit(host: string, bytes: number, response: ServerResponse): boolean {
+    // No `close` would give the room back.
+    if (response.destroyed) return false
+    const held = { host, end: () => void response.destroy() }
+    const counted = Math.min(bytes, MAX_UNREAD_HOST_BYTES)
+    if (bytes > SMALL_ANSWER_BYTES && !this.#room.take(held, counted)) return false
+    const timer = setTimeout(held.end, READING_MS)
+    response.once('close', () => {
+      clearTimeout(timer)
+      this.#room.give(held)
+    })
+    return true
+  }
+}

@@ -1,0 +1,75 @@
+/**
+ * The thread that serves the web pages: TLS, HTTP, compression and files, so that agreement does not notice the browsers. It has no key of the node, and asks
+ * the node only questions about the chain (`crossing.ts`).
+ */
+import { randomBytes } from 'node:crypto'
+import { getPriority, setPriority } from 'node:os'
+import { parentPort, workerData } from 'node:worker_threads'
+import type { Site } from '../../client/site.ts'
+import { toHex } from '../../core/base/index.ts'
+import { createApi } from './api/addresses.ts'
+import { openReading } from './api/reading.ts'
+import { keepCertificate } from './certificate-watch.ts'
+import { WebError } from './error.ts'
+import { siteFiles } from './files.ts'
+import { siteHeaders } from './headers.ts'
+import { FIGURES_MS, THREAD_NICENESS } from './limits.ts'
+import { listen } from './listener.ts'
+import type { ThreadOptions, ToNode } from './messages.ts'
+import { Questions } from './questions.ts'
+import { createHandler } from './requests.ts'
+import { readyFiles } from './static.ts'
+import { createAsker, type Piece } from './thread-bridge.ts'
+
+/** Only Linux has priorities for threads. Elsewhere this would change the priority of the whole process. */
+if (process.platform === 'linux') setPriority(Math.min(getPriority() + THREAD_NICENESS, 19))
+
+const port = parentPort!
+const tell = (message: ToNode, buffers: readonly ArrayBuffer[] = []): void =>
+  port.postMessage(message, [...buffers])
+
+async function start({ directory, settings, networkId, genesis, pages }: ThreadOptions): Promise<void> {
+  const { address, hosts = [], office, enrolment } = settings
+  const site: Site = {
+    network: toHex(networkId),
+    hosts: ['./', ...hosts],
+    ...(office && { office }),
+    ...(enrolment && { enrolment }),
+  }
+  const { ask, take } = createAsker(tell)
+  port.on('message', (piece: Piece) => take(piece))
+  const questions = new Questions(ask)
+  const counted = new Map<string, number>()
+  const certificate = await keepCertificate(directory, settings, (level, message, fields) =>
+    tell({ kind: 'log', level, message, fields }),
+  )
+  const handler = createHandler({
+    networkId,
+    files: await readyFiles(await siteFiles({ site, genesis, address, directory: pages })),
+    headers: siteHeaders({ site, address }),
+    address,
+    isProxied: certificate === undefined,
+    questions,
+    home: directory,
+    api: createApi(await openReading({ genesis, networkId }, questions.ask)),
+    secret: randomBytes(32),
+    count: (kind, outcome) => {
+      const key = `${kind} ${outcome}`
+      counted.set(key, (counted.get(key) ?? 0) + 1)
+    },
+  })
+  const listener = await listen(settings.listen, certificate?.current, handler)
+  certificate?.onRenewal(listener.renew)
+  setInterval(() => {
+    const [requests, expiresAt] = [[...counted], certificate?.current.expiresAt]
+    counted.clear()
+    const figures = { requests, waiting: questions.waiting, connections: listener.connections(), expiresAt }
+    tell({ kind: 'figures', figures })
+  }, FIGURES_MS)
+  tell({ kind: 'ready', port: listener.port })
+}
+
+start(workerData as ThreadOptions).catch((error: unknown) => {
+  const code = error instanceof WebError ? error.code : 'failed'
+  tell({ kind: 'refused', code, reason: error instanceof Error ? error.message : String(error) })
+})

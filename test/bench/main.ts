@@ -1,0 +1,184 @@
+/** `npm run bench -- NAME`: measures one thing, or several. To add a measurement, write a file with a function `run` and add it to the table. */
+import { hashNatively } from '../../node/native-hasher.ts'
+import { createReport, type Options, type Report } from './report.ts'
+
+interface Measurement {
+  readonly what: string
+  /** The options that it takes, with their defaults. 0 means that the measurement chooses the value. */
+  readonly options?: Partial<Options>
+  readonly load: () => Promise<{ run(report: Report, options: Options): Promise<void> }>
+}
+
+const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
+  network: {
+    what: 'ballots that four daemons finalise a second, and how soon',
+    options: { ballots: 6000, rate: 0, seconds: 60 },
+    load: () => import('./network.ts'),
+  },
+  'network-vs-etcd': {
+    what: 'ballots that four daemons finalise a second, beside writes that etcd commits',
+    options: { rate: 3100, seconds: 60 },
+    load: () => import('./network-vs-etcd.ts'),
+  },
+  'catch-up': {
+    what: 'how fast a new node reaches the head of the chain',
+    options: { ballots: 2000 },
+    load: () => import('./catch-up.ts'),
+  },
+  exports: {
+    what: 'ten readers who fetch the archive at once, while people vote',
+    options: { ballots: 20_000 },
+    load: () => import('./exports.ts'),
+  },
+  pages: {
+    what: 'many browsers that visit one validator at once, while people vote',
+    options: { voters: 1000, rate: 20, seconds: 20 },
+    load: () => import('./pages.ts'),
+  },
+  telephone: {
+    what: "how soon the voters' page is there on a slow telephone",
+    load: () => import('./telephone.ts'),
+  },
+  start: { what: 'how soon short commands are done, beside Node.js alone', load: () => import('./start.ts') },
+  roll: {
+    what: 'start and memory of a daemon with a large roll',
+    options: { voters: 1_000_000, ballots: 1000 },
+    load: () => import('./roll.ts'),
+  },
+  elections: {
+    what: 'many elections at the same time, from draft to result',
+    options: { elections: 1000, voters: 20 },
+    load: () => import('./elections.ts'),
+  },
+  ceremony: {
+    what: 'what the key ceremony costs trustees, validators and the chain',
+    load: () => import('./ceremony.ts'),
+  },
+  storage: {
+    what: 'bytes of a ballot on disk, in memory, in messages and in proofs',
+    options: { ballots: 20_000 },
+    load: () => import('./storage.ts'),
+  },
+  light: { what: 'a light client on its way to the head, and a receipt', load: () => import('./light.ts') },
+  audit: {
+    what: 'recounting a large archive, with hints and without',
+    options: { ballots: 100_000 },
+    load: () => import('./audit.ts'),
+  },
+  'audit-vs-belenios': {
+    what: 'an audit, beside one by the official tool',
+    options: { ballots: 1000 },
+    load: () => import('./audit-vs-belenios.ts'),
+  },
+  recount: {
+    what: 'recounting an archive in a web page, beside an audit',
+    options: { ballots: 10_000 },
+    load: () => import('./recount.ts'),
+  },
+  shuffle: {
+    what: 'shuffling rankings and verifying it, beside the official tool',
+    options: { ballots: 1000 },
+    load: () => import('./shuffle.ts'),
+  },
+  exchange: {
+    what: 'computing the roll of an election from the record of an exchange',
+    options: { voters: 10_000 },
+    load: () => import('./exchange.ts'),
+  },
+  'exchange-network': {
+    what: 'an exchange of credentials on four daemons, from the key to the roll',
+    options: { voters: 10_000 },
+    load: () => import('./exchange-network.ts'),
+  },
+  batch: { what: 'verifying ballots by their accelerators', load: () => import('./batch.ts') },
+  ballot: { what: 'making a ballot on a device, also in Chromium', load: () => import('./ballot.ts') },
+  lists: {
+    what: 'reading a list of voters out of a workbook',
+    options: { voters: 200_000 },
+    load: () => import('./lists.ts'),
+  },
+  enrolment: {
+    what: 'an enrolment desk with many entries: time, memory, disk',
+    options: { voters: 10_000 },
+    load: () => import('./enrolment.ts'),
+  },
+  bundle: { what: 'bytes that a page loads to vote', load: () => import('./bundle.ts') },
+}
+
+/** Takes options of its own, and needs root and more of Debian's packages than the others, so `all` leaves it out. */
+const FAR_APART = 'wan'
+
+/** Takes names of its own, so `all` leaves it out, too. */
+const GROWTH = 'growth'
+
+const OPTIONS = ['ballots', 'elections', 'voters', 'rate', 'seconds'] as const
+const OPTION_MAX = 1_000_000
+
+function help(): string {
+  const rows = Object.entries(MEASUREMENTS).map(([name, { what, options = {} }]) => {
+    const taken = Object.entries(options).map(([option, value]) => `--${option} ${value || 'N'}`)
+    return `  ${name.padEnd(18)} ${what}${taken.length === 0 ? '' : ` (${taken.join(' ')})`}`
+  })
+  return [
+    'usage: npm run bench -- NAME... [--OPTION N] [--json]',
+    '',
+    ...rows,
+    `  ${'all'.padEnd(18)} all of them, one after the other`,
+    `  ${FAR_APART.padEnd(18)} validators that are far apart; its options: npm run bench -- ${FAR_APART} --help`,
+    `  ${GROWTH.padEnd(18)} how costs grow with the job; its names: npm run bench -- ${GROWTH} --help`,
+    '',
+    `Brackets show the options of each measurement and their defaults; N is from 1 to ${OPTION_MAX}.`,
+    'The head of bench/NAME.ts says exactly what is measured; test/bench/README.md has figures.',
+    '',
+  ].join('\n')
+}
+
+/** Parses the command line. Returns a message if it is invalid. */
+function read(
+  words: readonly string[],
+): string | { names: string[]; isJson: boolean; given: Partial<Options> } {
+  const names: string[] = []
+  const given: Partial<Record<keyof Options, number>> = {}
+  let isJson = false
+  for (let i = 0; i < words.length; i++) {
+    const word = words[i] ?? ''
+    const option = OPTIONS.find((name) => word === `--${name}`)
+    if (option !== undefined) {
+      const value = Number(/^[0-9]{1,7}$/.exec(words[++i] ?? '')?.[0])
+      if (!(value >= 1 && value <= OPTION_MAX)) return `${word} needs a number from 1 to ${OPTION_MAX}`
+      given[option] = value
+    } else if (word === '--json') isJson = true
+    else if (word === 'all') names.push(...Object.keys(MEASUREMENTS))
+    else if (Object.hasOwn(MEASUREMENTS, word)) names.push(word)
+    else return `there is no measurement or option ${word}`
+  }
+  if (names.length === 0) return 'name a measurement'
+  const unused = Object.keys(given).find((option) =>
+    names.every((name) => !Object.hasOwn(MEASUREMENTS[name]?.options ?? {}, option)),
+  )
+  return unused === undefined ? { names, isJson, given } : `${names.join(' ')} does not take --${unused}`
+}
+
+const words = process.argv.slice(2)
+if (words[0] === FAR_APART) {
+  await (await import('./wan/main.ts')).run(words.slice(1))
+  process.exit()
+}
+if (words[0] === GROWTH) {
+  await (await import('./growth.ts')).run(words.slice(1))
+  process.exit()
+}
+const wanted = words.includes('--help') ? '' : read(words)
+if (typeof wanted === 'string') {
+  const stream = wanted === '' ? process.stdout : process.stderr
+  stream.write(`${wanted === '' ? '' : `error: ${wanted}\n\n`}${help()}`)
+  process.exit(wanted === '' ? 0 : 2)
+}
+const report = createReport(wanted.isJson)
+// As the daemons do.
+await hashNatively()
+const none: Options = { ballots: 0, elections: 0, voters: 0, rate: 0, seconds: 0 }
+for (const name of wanted.names) {
+  const { options, load } = MEASUREMENTS[name]!
+  await (await load()).run(report, { ...none, ...options, ...wanted.given })
+}

@@ -1,0 +1,146 @@
+/**
+ * 1,700 elections at once, each with its own roll and key, as Russian regions held them on one platform: 500 ballots a second over ten minutes. Most ballots of that size are
+ * made beforehand. A cache keeps them with the genesis file of their network: its trustees make the same key for an election with the same id, so the ballots fit again.
+ */
+import { mkdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { orFail } from '../../apps/office/error.ts'
+import { createUuid, type RollEntry } from '../../core/election/index.ts'
+import type { OfferedTransaction } from '../../network/index.ts'
+import { hashNatively } from '../../node/native-hasher.ts'
+import { cast, type Daemons, draftFor, withDaemons } from '../bench/daemons.ts'
+import { estimate, largestMemory, prepare, reach } from '../bench/elections.ts'
+import { fillingCredentials, withNetwork } from '../bench/made-network.ts'
+import { seededRandom } from '../support/basics/parties.ts'
+import { ballotsOf, hasBallots } from './kept-ballots.ts'
+import { Checks } from './newspaper.ts'
+import { say } from './steps.ts'
+
+const ELECTIONS = 1700
+const SECONDS = 600
+const RATE = 500
+/** A core's time to make a ballot with its accelerator, with something to spare. */
+const BALLOT_MS = 1
+/** Preparing many elections may take this many times as long as the first ones. */
+const SAFETY = 1.1
+/** Time after the last ballot is due, in which all become final. */
+const SETTLE_MS = 20_000
+/** A busy machine gets so many times what the first elections needed. */
+const SLOW = 2
+/** How long after the closing the last blocks with ballots can be read. */
+const LATE_MS = 5000
+/** The goal: all results are there this long after the closing. */
+const TALLY_MS = 300_000
+/** Records that the official tool verifies. */
+const OFFICIAL = 3
+
+export interface RussiaOptions {
+  readonly scale: number
+  /** A directory that keeps the ballots. */
+  readonly cache?: string | undefined
+}
+
+/** An election, and the place of its first voter among all voters. The secret of voter N is N + 1. */
+interface Election {
+  readonly uuid: string
+  readonly from: number
+  readonly roll: readonly RollEntry[]
+}
+
+export async function russia({ scale, cache }: RussiaOptions): Promise<void> {
+  // As the daemons do.
+  await hashNatively()
+  const count = Math.max(2, Math.round(ELECTIONS * scale))
+  const seconds = Math.max(2, Math.round(SECONDS * scale))
+  const voters = Math.ceil((RATE * seconds) / count)
+  const folder = cache && join(cache, `russia-${count}-${voters}`)
+  if (folder !== undefined) await mkdir(folder, { recursive: true })
+  const genesis = folder && join(folder, 'genesis.json')
+  await withNetwork({ validators: 4, ...(genesis && { genesis }) }, (network) =>
+    withDaemons(network, (daemons) => hold(daemons, { count, voters, seconds, folder })),
+  )
+}
+
+interface Size {
+  readonly count: number
+  readonly voters: number
+  readonly seconds: number
+  readonly folder: string | undefined
+}
+
+const isForIt = (voter: number): boolean => voter % 3 !== 2
+
+async function hold(daemons: Daemons, { count, voters, seconds, folder }: Size): Promise<void> {
+  const { client } = daemons
+  const checks = new Checks()
+  const credentials = fillingCredentials(count * voters).map((credential) => ({ credential, weight: 1n }))
+  const elections = Array.from({ length: count }, (_, i): Election => {
+    const from = i * voters
+    const uuid = createUuid(seededRandom(`election ${i + 1} of ${count}`))
+    return { uuid, from, roll: credentials.slice(from, from + voters) }
+  })
+  const uuids = elections.map(({ uuid }) => uuid)
+  const { ms, firstMs } = await estimate(daemons, count, elections[0]!.roll, SAFETY)
+  const areMade = folder !== undefined && (await hasBallots(folder, uuids.at(-1)!))
+  const opensAt = Math.ceil(Date.now() + ms + (areMade ? 0 : count * voters * BALLOT_MS))
+  const closesAt = opensAt + 1000 * seconds + Math.max(SETTLE_MS, Math.ceil(SLOW * firstMs))
+  say(
+    `${count} elections are drafted; they open in ${((opensAt - Date.now()) / 1000).toFixed(0)} s at the latest`,
+  )
+  const times = { opensAt, closesAt }
+  const prepared = await prepare(
+    daemons,
+    elections.map(({ uuid, roll }) => ({ draft: { ...draftFor(daemons, times), uuid }, roll })),
+  )
+  say(`all have their keys and rolls after ${(prepared.ms / 1000).toFixed(0)} s`)
+  const made: (readonly OfferedTransaction[])[] = []
+  for (const { uuid, from, roll } of elections) {
+    const own = roll.map(({ credential }, voter) => {
+      return { secret: BigInt(from + voter + 1), credential, isForIt: isForIt(voter) }
+    })
+    made.push(await ballotsOf(daemons, { uuid, voters: own }, folder))
+  }
+  say(`${count * voters} ballots are there`)
+  await reach(daemons, uuids, 'open')
+  // One voter of each election after the other, as people come.
+  const ballots = Array.from({ length: voters }, (_, voter) => made.map((own) => own[voter]!)).flat()
+  // Ballots that are not final by then never will be.
+  const closing = AbortSignal.timeout(closesAt + LATE_MS - Date.now())
+  const load = { ballots, rate: RATE, warmUp: 0, seconds: ballots.length / RATE }
+  const { fates, window } = await cast(daemons, load, closing)
+  say(`${fates.finalised} ballots are final`)
+  checks.equal('every ballot became final before the closing', fates.finalised, ballots.length)
+  await sleep(Math.max(0, closesAt - Date.now()))
+  await reach(daemons, uuids, 'tallied')
+  const tallyMs = Date.now() - closesAt
+  checks.add(
+    'all results were there within five minutes',
+    tallyMs <= TALLY_MS ? undefined : `after ${tallyMs} ms`,
+  )
+  const yes = BigInt(elections[0]!.roll.filter((_, voter) => isForIt(voter)).length)
+  const wrong: string[] = []
+  for (const uuid of uuids)
+    if (orFail(await client.election(uuid)).record.result?.[0]?.[0] !== yes) wrong.push(uuid)
+  checks.equal('every result is right', wrong, [])
+  const { peak } = await largestMemory(daemons)
+  const archives: Uint8Array[] = []
+  for (const uuid of uuids.slice(0, OFFICIAL)) archives.push(orFail(await client.export(uuid)).archive)
+  // The tool stops this process, and with it the connections.
+  for (const [i, archive] of archives.entries()) checks.official(uuids[i]!, archive, uuids[i]!)
+  const { fromDue } = window
+  checks.print(`${count.toLocaleString('en-GB')} elections at once`, [
+    ['voters', count * voters],
+    ['votes', fates.finalised],
+    ['votes a second', RATE],
+    ['for it, in each election', `${yes} of ${voters}`],
+    [
+      'until a vote was final',
+      `half within ${secondsText(fromDue.p50)}, 95 % within ${secondsText(fromDue.p95)}`,
+    ],
+    ['until all results were there', secondsText(tallyMs)],
+    ['memory of a daemon at most', `${Math.round(peak)} MB`],
+  ])
+}
+
+const secondsText = (ms: number | null): string => (ms === null ? 'no time' : `${(ms / 1000).toFixed(1)} s`)

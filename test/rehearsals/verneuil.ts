@@ -1,0 +1,327 @@
+/**
+ * Three communes ask one question, as Verneuil-sur-Seine, Vernouillet and Chapet did in October 2020: people vote at home first, and then at the polling stations, 4,097 in
+ * all. The counts are theirs; how many came by which way is not known, so here it is half of each. Each commune has a registrar and a desk of its own.
+ */
+import { strict as assert } from 'node:assert'
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Browser } from 'playwright-core'
+import { letterLink, verifyReceipt } from '../../client/index.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { createBallot, credentialSecret } from '../../core/election/index.ts'
+import { choiceElectionOf, type ElectionRecord } from '../../core/ledger/index.ts'
+import { startChromium } from '../browser/chromium.ts'
+import { aClerk, type Clerk, close, openDesk, PASSPHRASE, settle } from '../browser/desk/clerk.ts'
+import { aTownWithPages, type PagesTown } from '../browser/town.ts'
+import { psephos, psephosJson } from '../e2e/processes.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { anXlsx } from '../support/office/workbooks.ts'
+import { Checks } from './newspaper.ts'
+import {
+  bringList,
+  countPaper,
+  PAGE_MS,
+  printLetters,
+  say,
+  slowness,
+  strikeTicked,
+  toTasks,
+} from './steps.ts'
+import { castAll, checkReceipts, random, saveReceipt, voteByTelephone } from './voters.ts'
+
+/** For and against. */
+const COMMUNES: readonly (readonly [string, readonly [number, number]])[] = [
+  ['Verneuil-sur-Seine', [450, 2006]],
+  ['Vernouillet', [234, 1044]],
+  ['Chapet', [1, 362]],
+]
+/** In the order of the ballot. */
+const CHOICES = ['Blank', 'For', 'Against'] as const
+const BLANK = 0
+/** Who votes at home first and on paper afterwards: one in so many of those on paper. */
+const TWICE = 10
+/** Voters of each commune who use the voters' page; all others cast their ballots with the client. */
+const TELEPHONES = 2
+/** Receipts of each commune that are checked in the page, and as many of voters who came to the polling station afterwards. All are verified. */
+const CHECKED = 20
+/** Seconds until voting begins, and how long it goes on: a base, and what all 4,097 voters add. */
+const BEGINS = { base: 45, voters: 75 }
+const LASTS = { base: 70, voters: 230 }
+const TALLY_MS = 300_000
+/** Seconds until the desks are ready on a quiet machine. */
+const SETTLED_S = 25
+
+export interface Size {
+  /** A part of the voters. */
+  readonly scale: number
+  readonly validators?: number
+  /** A directory for what people read. */
+  readonly out?: string | undefined
+}
+
+/** A commune at work. Voters on paper come after the others on its list. */
+interface Commune {
+  readonly name: string
+  readonly uuid: string
+  readonly clerk: Clerk
+  /** Choices of those who vote at home only, and of those who vote on paper, as places in the question. */
+  readonly atHome: readonly number[]
+  readonly onPaper: readonly number[]
+}
+
+interface Scene {
+  readonly size: Size
+  readonly directory: string
+  readonly network: PagesTown
+  readonly browser: Browser
+  readonly checks: Checks
+}
+
+export function verneuil(size: Size): Promise<void> {
+  return inTemporaryDirectory(async (directory) => {
+    const registrars = ['--registrars', `${COMMUNES.length}`]
+    const place = join(directory, 'town')
+    const network = await aTownWithPages(place, size.validators, undefined, undefined, registrars)
+    const browser = await startChromium()
+    const desks = await Promise.all(COMMUNES.map(([name]) => openDesk(join(directory, name))))
+    try {
+      const clerks = await Promise.all(desks.map(({ url }) => aClerk(browser, url, true)))
+      for (const { page } of clerks) page.setDefaultTimeout(PAGE_MS)
+      await hold({ size, directory, network, browser, checks: new Checks() }, clerks).catch(async (error) => {
+        for (const { page } of clerks) say(`${page.url()}\n${await page.locator('main').innerText()}`)
+        throw error
+      })
+    } finally {
+      await browser.close()
+      for (const { desk } of desks) await close(desk)
+      await network.close()
+    }
+  })
+}
+
+async function hold(scene: Scene, clerks: readonly Clerk[]): Promise<void> {
+  const { network, checks } = scene
+  const keyOf = (i: number): string => network.registrarKeys[0].replace('registrar-1', `registrar-${i + 1}`)
+  await Promise.all(clerks.map((clerk, i) => settle(clerk, network, { registrar: keyOf(i) })))
+  say('three desks have their network and keys')
+  const { poll, elections } = await draft(scene)
+  const communes = COMMUNES.map(([name, counts], i): Commune => {
+    const choices = choicesOf(counts, scene.size.scale)
+    return { name, uuid: elections[i]!, clerk: clerks[i]!, ...choices }
+  })
+  const codes = await Promise.all(communes.map((commune) => prepare(scene, commune)))
+  const receipts = await Promise.all(
+    communes.map(async (commune, i) => {
+      const own = await vote(scene, commune, codes[i]!)
+      await strike(scene, commune, codes[i]!)
+      return own
+    }),
+  )
+  for (const { uuid } of communes)
+    unwrap(await network.client.waitFor(uuid, ({ phase }) => phase === 'tallied', TALLY_MS))
+  say('the trustees have opened the three sums')
+  for (const { clerk, name, onPaper } of communes) {
+    await toTasks(clerk, TITLE, name)
+    const counts = countOf(onPaper)
+    const fields = CHOICES.map((choice, i) => [choice, counts[i]!] as const)
+    await countPaper(clerk, onPaper.length, Object.fromEntries(fields))
+  }
+  say('the paper ballots are counted')
+  for (const [i, commune] of communes.entries()) await check(scene, commune, receipts[i]!)
+  say('voters have checked their receipts')
+  await judge(scene, poll, communes)
+  const complaints = communes.flatMap(({ clerk }) => clerk.complaints)
+  checks.equal('the pages of the desks have no mistakes', complaints, [])
+  const voters = communes.reduce((sum, { atHome, onPaper }) => sum + atHome.length + onPaper.length, 0)
+  const sum = added(communes.map(({ atHome, onPaper }) => countOf([...atHome, ...onPaper])))
+  checks.print(TITLE, [
+    ['voters', voters],
+    ['at home', communes.reduce((all, { atHome }) => all + atHome.length, 0)],
+    ['on paper', communes.reduce((all, { onPaper }) => all + onPaper.length, 0)],
+    ...CHOICES.map((choice, i) => [choice, sum[i]!] as const),
+    ...communes.map(
+      ({ name, atHome, onPaper }) =>
+        [
+          name,
+          countOf([...atHome, ...onPaper])
+            .slice(1)
+            .join(' to '),
+        ] as const,
+    ),
+  ])
+}
+
+const TITLE = 'The road'
+
+/** The administrator drafts the poll: each commune has its own registrar. */
+async function draft({ size, directory, network }: Scene): Promise<{ poll: string; elections: string[] }> {
+  const { scale } = size
+  const patience = slowness(SETTLED_S)
+  const opens = Math.round(patience * (BEGINS.base + scale * BEGINS.voters))
+  const closes = opens + Math.round(patience * (LASTS.base + scale * LASTS.voters))
+  const answers = CHOICES.filter((choice) => choice !== 'Blank')
+  const question = { question: 'Are you for the road?', answers, blank: true, min: 1, max: 1 }
+  const electorates = COMMUNES.map(([name], i) => ({ name, registrars: [`registrar-${i + 1}`] }))
+  const file = join(directory, 'poll.json')
+  const times = { opensAt: `+${opens}s`, closesAt: `+${closes}s` }
+  writeFileSync(file, JSON.stringify({ name: TITLE, questions: [question], electorates, ...times }))
+  const args = ['election', 'draft', file, '--key', network.administratorKey, '--home', network.homes[0]!]
+  const drafted = await psephosJson<{ poll: string; electorates: { election: string }[] }>(args)
+  say(`the poll is drafted; people vote from ${opens} to ${closes} s after that`)
+  return { poll: drafted.poll, elections: drafted.electorates.map(({ election }) => election) }
+}
+
+/** The choices of a commune, half of each by either way. The counts of 2020 have expressed votes only; in a rehearsal, somebody on paper leaves the question blank. */
+function choicesOf(counts: readonly number[], scale: number): Pick<Commune, 'atHome' | 'onPaper'> {
+  const all = counts.flatMap((count, choice) =>
+    Array.from({ length: Math.ceil(count * scale) }, () => choice + 1),
+  )
+  const onPaper = all.filter((_, i) => i % 2 === 1)
+  if (scale < 1) onPaper.splice(-1, 1, BLANK)
+  return { atHome: all.filter((_, i) => i % 2 === 0), onPaper }
+}
+
+const countOf = (choices: readonly number[]): readonly number[] =>
+  CHOICES.map((_, place) => choices.filter((choice) => choice === place).length)
+const added = (counts: readonly (readonly number[])[]): readonly number[] =>
+  CHOICES.map((_, place) => counts.reduce((sum, count) => sum + (count[place] ?? 0), 0))
+
+/** The commune brings its list from Excel, makes the codes and prints the letters. Returns the codes in the order of the list. */
+async function prepare(
+  { directory }: Scene,
+  { clerk, name, atHome, onPaper }: Commune,
+): Promise<readonly string[]> {
+  const voters = atHome.length + onPaper.length
+  const rows = Array.from({ length: voters }, (_, i) => [voterName(i), `${1000 + i}`])
+  const list = join(directory, `${name}.xlsx`)
+  const content = [[`Liste électorale, ${name}`], ['Nom', 'Numéro'], ...rows]
+  writeFileSync(list, anXlsx([{ name: 'Liste', rows: content }]))
+  await toTasks(clerk, TITLE, name)
+  await bringList(clerk, list, voters)
+  await clerk.click('Next: Give each voter a voting code')
+  await clerk.type('Passphrase of your key', PASSPHRASE)
+  await clerk.click(/^Make .* codes and publish the list/)
+  await clerk.sees('The codes are made')
+  await toTasks(clerk, TITLE, name)
+  const codes = await printLetters(clerk)
+  assert.equal(codes.length, voters)
+  say(`${name}: ${voters} letters`)
+  return codes
+}
+
+const voterName = (i: number): string => `Voter ${i + 1}`
+
+/** People vote at home, also some who come to the polling station afterwards. Returns the receipts, those of the latter at the end. */
+async function vote(
+  { network, browser }: Scene,
+  { name, uuid, atHome, onPaper }: Commune,
+  codes: readonly string[],
+): Promise<readonly string[]> {
+  const isOver = ({ phase }: ElectionRecord): boolean => phase !== 'draft' && phase !== 'frozen'
+  const { record } = unwrap(await network.client.waitFor(uuid, isOver, TALLY_MS))
+  const election = choiceElectionOf(record)
+  assert.ok(record.phase === 'open' && election !== undefined, `${name} was not ready at the opening`)
+  const later = onPaper.flatMap((_, i) => (i % TWICE === 0 ? [atHome.length + i] : []))
+  const places = [...atHome.keys(), ...later]
+  const choiceAt = (place: number): number => atHome[place] ?? 1
+  const receipts: string[] = []
+  for (const place of places.slice(0, TELEPHONES)) {
+    const link = letterLink(network.pages[place % network.pages.length]!, uuid, codes[place]!)
+    const page = await voteByTelephone(browser, link, CHOICES[choiceAt(place)]!)
+    receipts.push(await saveReceipt(page))
+    await page.context().close()
+  }
+  const ballots = places.slice(TELEPHONES).map((place) => {
+    const answers = [CHOICES.map((_, i) => (i === choiceAt(place) ? 1 : 0))]
+    return unwrap(createBallot(election, credentialSecret(uuid, codes[place]!), answers, random))
+  })
+  receipts.push(...(await castAll(network, ballots)))
+  say(`${name}: ${receipts.length} people have voted at home`)
+  return receipts
+}
+
+/** Voters check their receipts after the vote: all offline, and some in the voters' page. Those who came to the polling station are told that their ballot does not count. */
+async function check(
+  { network, browser, checks }: Scene,
+  { name, uuid, atHome }: Commune,
+  receipts: readonly string[],
+): Promise<void> {
+  const genuine = receipts.filter((receipt) => {
+    const verified = verifyReceipt(receipt, network.trust)
+    return verified.ok && verified.value.election === uuid && verified.value.counts
+  })
+  checks.equal(
+    `each voter at home has a receipt that proves the vote: ${name}`,
+    genuine.length,
+    receipts.length,
+  )
+  const counting = receipts.slice(0, Math.min(CHECKED, atHome.length))
+  const struck = receipts.slice(atHome.length).slice(0, CHECKED)
+  const address = `${network.pages[0]}#${uuid}`
+  const answers = await checkReceipts(browser, address, [...counting, ...struck])
+  checks.equal(`the voters' page says which of their ballots count: ${name}`, answers, {
+    'Your ballot counts': counting.length,
+    'This ballot does not count, because you voted on paper': struck.length,
+  })
+}
+
+/** On Sunday, the polling station lists who votes on paper, and the registrar strikes them off. One of them tries to vote at home afterwards. */
+async function strike(
+  { network, checks }: Scene,
+  { clerk, name, uuid, atHome, onPaper }: Commune,
+  codes: readonly string[],
+): Promise<void> {
+  const names = onPaper.map((_, i) => voterName(atHome.length + i))
+  await toTasks(clerk, TITLE, name)
+  await clerk.click(/^Strike off voters who vote on paper/)
+  await clerk.page.getByText('Tick off a whole list').click()
+  await clerk.type('Or paste the list here', names.join('\n'))
+  await clerk.click('Continue')
+  await clerk.click(`Tick off ${names.length} voters`)
+  await strikeTicked(clerk, names.length)
+  say(`${name}: ${names.length} voters on paper are struck off`)
+  const late = await network.client.vote(uuid, codes[atHome.length]!, [[0, 0, 1]])
+  checks.equal(
+    `nobody votes at home after voting on paper: ${name}`,
+    late.ok || late.error.code,
+    'struck-off',
+  )
+}
+
+/** Compares the sum that everybody can read with the votes, and has the official tool verify the record of each commune. */
+async function judge(
+  { directory, network, checks, size }: Scene,
+  poll: string,
+  communes: readonly Commune[],
+): Promise<void> {
+  const home = ['--home', network.homes.at(-1)!]
+  const said = await psephosJson<{
+    readonly sum: readonly (readonly number[])[]
+    readonly electorates: readonly { readonly sum: readonly (readonly number[])[] }[]
+  }>(['election', 'result', poll, ...home])
+  const each = communes.map(({ atHome, onPaper }) => countOf([...atHome, ...onPaper]))
+  checks.equal('the sum of all votes is right', said.sum, [added(each)])
+  checks.equal(
+    'the sum of each commune is right',
+    said.electorates.map(({ sum }) => sum),
+    each.map((counts) => [counts]),
+  )
+  const { uuid, atHome, onPaper } = communes.at(-1)!
+  const gone = Math.ceil(onPaper.length / TWICE)
+  const { stdout } = await psephos(['verify', uuid, ...home])
+  const urn = `${atHome.length + gone} ballots were cast. ${gone} of them are not in the record`
+  checks.equal('psephos verify says why ballots are missing in the record', stdout.includes(urn), true)
+  const report = join(directory, 'report.html')
+  await psephosJson(['records', poll, '--html', report, ...home])
+  const page = readFileSync(report, 'utf8')
+  const missing = communes.filter(({ name }) => !page.includes(name))
+  checks.equal('one report has all communes', missing.length, 0)
+  if (size.out !== undefined) copyFileSync(report, join(size.out, 'verneuil-report.html'))
+  const archives = join(directory, 'archives')
+  await psephosJson(['export', poll, '--out', archives, ...home])
+  for (const [i, file] of readdirSync(archives)
+    .filter((name) => name.endsWith('.bel'))
+    .sort()
+    .entries())
+    checks.official(communes[i]!.name, new Uint8Array(readFileSync(join(archives, file))), communes[i]!.uuid)
+}

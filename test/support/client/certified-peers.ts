@@ -1,0 +1,399 @@
+/**
+ * Peers for tests that answer a client's questions from a {@link TestChain}. The test's validators sign the certificates. Peers can also lie: each
+ * lie changes an honest answer.
+ */
+
+import { encodeCertificate, quorum, statementBytes } from '../../../consensus/index.ts'
+import { equalBytes, fromHex, toHex, unwrap } from '../../../core/base/index.ts'
+import { type ArchiveEntry, writeArchive } from '../../../core/election/index.ts'
+import {
+  archiveTimestamp,
+  type BallotProof,
+  type Block,
+  type BlockHeader,
+  type BoardGrowthProof,
+  blockId,
+  boardEntries,
+  decodeBlock,
+  decodeTransaction,
+  type ElectionProof,
+  electionRecord,
+  encodeBallotProof,
+  encodeBlock,
+  encodeBoardGrowthProof,
+  encodeElectionProof,
+  encodeGovernanceProof,
+  encodeHeader,
+  encodeSummaryProof,
+  encodeTransaction,
+  encodeValidatorsProof,
+  genesisAt,
+  leftOutBallots,
+  proveBallot,
+  proveBoardGrowth,
+  proveElection,
+  proveGovernance,
+  proveListing,
+  proveSummary,
+  proveValidators,
+  type State,
+  type SummaryProof,
+  setEnds,
+  subjectOf,
+  subjectsOf,
+  type Transaction,
+  transactionId,
+  type ValidatorsProof,
+  validatorsAt,
+} from '../../../core/ledger/index.ts'
+import {
+  type BallotRequest,
+  type CertifiedBlock,
+  type CertifiedHead,
+  decodeActsRequest,
+  decodeBallotRequest,
+  decodeBlocksRequest,
+  decodeElectionsRequest,
+  decodeGrowthRequest,
+  decodeIds,
+  decodeLeftOutRequest,
+  decodeLightRequest,
+  decodeTransactionBatch,
+  decodeUuid,
+  encodeCertifiedAnswer,
+  encodeCertifiedBlock,
+  encodeHeights,
+  encodeLightBlock,
+  encodeOutcomes,
+  encodePlacedBallot,
+  type GrowthRequest,
+  type LightRequest,
+  NetworkError,
+  type PlacedBallot,
+  type SentLightBlock,
+  type SubmitOutcome,
+  type Transport,
+} from '../../../network/index.ts'
+import { signAs, type TestChain } from '../ledger/ledger-builders.ts'
+import { createMemoryHub, type MemoryHub } from '../network/memory-hub.ts'
+
+/**
+ * Certifies a header with the commits of a quorum of the validators of its height, or of those named by index. Each validator's key is derived from
+ * its name.
+ */
+export function certify(chain: TestChain, header: BlockHeader, signers?: readonly number[]): CertifiedHead {
+  const { validators } = genesisAt(chain.state, header.height)
+  const id = toHex(blockId(header))
+  const statement = { kind: 'commit', height: header.height, round: 0, blockId: id } as const
+  const bytes = statementBytes(chain.networkId, statement)
+  const signatures = (signers ?? Array.from({ length: quorum(validators.length) }, (_, i) => i)).map(
+    (validator) => ({
+      validator,
+      signature: signAs(validators[validator]?.name ?? '', bytes),
+    }),
+  )
+  const certificate = encodeCertificate({ height: header.height, round: 0, blockId: id, signatures })
+  return { header: encodeHeader(header), certificate }
+}
+
+/** Returns a copy of the chain that can be extended independently. */
+export function aCopy(chain: TestChain): TestChain {
+  return {
+    ...chain,
+    image: new Map(chain.image),
+    blocks: [...chain.blocks],
+    ballots: new Map(chain.ballots),
+  }
+}
+
+/** What a peer knows: a state, the head that certifies it, the blocks before it, and the ballots on its boards. */
+export interface View {
+  readonly state: State
+  readonly head: CertifiedHead
+  readonly blocks: TestChain['blocks']
+  /** The same blocks as sent over the network, from height 1 on. */
+  readonly certified: readonly CertifiedBlock[]
+  readonly ballots: TestChain['ballots']
+}
+
+/** Blocks that a quorum has signed. Clients ask for the same chain again and again. */
+const alreadyCertified = new WeakMap<Block, CertifiedBlock>()
+
+/** Returns the current state of the chain. Later blocks do not change it. */
+export function viewOf(chain: TestChain): View {
+  const block = chain.blocks.at(-1)
+  if (block === undefined) throw new Error('a chain without blocks has no certified head')
+  const blocks = [...chain.blocks]
+  const certified = blocks.map((one) => {
+    const known = alreadyCertified.get(one) ?? aCertifiedBlock(chain, one)
+    alreadyCertified.set(one, known)
+    return known
+  })
+  return {
+    state: chain.state,
+    head: { header: encodeHeader(block.header), certificate: certified.at(-1)!.certificate },
+    blocks,
+    certified,
+    ballots: new Map(chain.ballots),
+  }
+}
+
+/** Returns a block as sent over the network, signed by a quorum or by the validators named by index. */
+export function aCertifiedBlock(chain: TestChain, block: Block, signers?: readonly number[]): CertifiedBlock {
+  return { block: encodeBlock(block), certificate: certify(chain, block.header, signers).certificate }
+}
+
+/** A proof with the head that certifies it. */
+type Under<T> = T & { readonly head: CertifiedHead }
+export type ElectionAnswer = Under<ElectionProof>
+export type SummaryAnswer = Under<SummaryProof>
+export type BallotAnswer = Under<BallotProof>
+export type GrowthAnswer = Under<BoardGrowthProof>
+export type ValidatorsAnswer = Under<ValidatorsProof>
+/** Elections one by one, all certified by one head. */
+export interface ListAnswer {
+  readonly head: CertifiedHead
+  readonly proofs: readonly SummaryProof[]
+}
+
+/** Changes of honest answers. */
+export interface Lies {
+  readonly elections?: (answer: ListAnswer, from: number) => ListAnswer
+  readonly summary?: (answer: SummaryAnswer, uuid: string) => SummaryAnswer
+  readonly growth?: (answer: GrowthAnswer, request: GrowthRequest) => GrowthAnswer
+  readonly validators?: (answer: ValidatorsAnswer) => ValidatorsAnswer
+  readonly transaction?: (bytes: Uint8Array | undefined, id: Uint8Array) => Uint8Array | undefined
+  readonly blocks?: (blocks: readonly CertifiedBlock[], from: number) => readonly CertifiedBlock[]
+  /** The heights of the blocks with acts of an election. */
+  readonly acts?: (heights: readonly number[], from: number) => readonly number[]
+  readonly election?: (answer: ElectionAnswer, uuid: string) => ElectionAnswer
+  readonly ballot?: (answer: BallotAnswer, request: BallotRequest) => BallotAnswer
+  readonly archive?: (answer: ElectionAnswer, archive: Uint8Array) => readonly [ElectionAnswer, Uint8Array]
+  /** How the archive is split into chunks. Default: one chunk. */
+  readonly pieces?: (archive: Uint8Array) => Iterable<Uint8Array> | AsyncIterable<Uint8Array>
+  readonly light?: (blocks: readonly SentLightBlock[], request: LightRequest) => Iterable<SentLightBlock>
+  readonly leftOut?: (ballots: readonly PlacedBallot[]) => readonly PlacedBallot[]
+  readonly submit?: (
+    transactions: readonly Transaction[],
+  ) => readonly SubmitOutcome[] | Promise<readonly SubmitOutcome[]>
+}
+
+/** A peer for tests. */
+export interface TestPeer {
+  readonly name: string
+  readonly transport: Transport
+  /** The submitted transactions, in order. */
+  readonly submitted: Transaction[]
+  /** The address to dial. */
+  readonly address: string
+}
+
+/** Starts a peer on the hub. Without lies it is honest: it answers from `view` and accepts everything. */
+export function aPeer(hub: MemoryHub, name: string, view: () => View, lies?: Lies): Promise<TestPeer> {
+  return startPeer(hub.transport(name), view, lies)
+}
+
+/** Starts a peer on any transport that is not started yet. */
+export async function startPeer(transport: Transport, view: () => View, lies: Lies = {}): Promise<TestPeer> {
+  const submitted: Transaction[] = []
+  transport.handle('elections', async function* (_from, request) {
+    const { from } = unwrap(decodeElectionsRequest(request))
+    const answer = listAnswer(view(), from)
+    const { head, proofs } = lies.elections?.(answer, from) ?? answer
+    for (const [i, proof] of proofs.map(encodeSummaryProof).entries())
+      yield i === 0 ? encodeCertifiedAnswer({ head, proof }) : proof
+  })
+  transport.handle('summary', async function* (_from, request) {
+    const uuid = unwrap(decodeUuid(request))
+    const answer = { head: view().head, ...proveSummary(view().state, uuid) }
+    yield sent(lies.summary?.(answer, uuid) ?? answer, encodeSummaryProof)
+  })
+  transport.handle('growth', async function* (_from, bytes) {
+    const request = unwrap(decodeGrowthRequest(bytes))
+    const answer = growthAnswer(view(), request)
+    yield sent(lies.growth?.(answer, request) ?? answer, encodeBoardGrowthProof)
+  })
+  transport.handle('validators', async function* () {
+    const answer = { head: view().head, ...proveValidators(view().state) }
+    yield sent(lies.validators?.(answer) ?? answer, encodeValidatorsProof)
+  })
+  transport.handle('governance', async function* () {
+    yield sent({ head: view().head, ...proveGovernance(view().state) }, encodeGovernanceProof)
+  })
+  transport.handle('transactions', async function* (_from, request) {
+    const all = view().blocks.flatMap(({ transactions }) => transactions)
+    for (const id of unwrap(decodeIds(request))) {
+      const honest = all.find((bytes) => equalBytes(transactionId(unwrap(decodeTransaction(bytes))), id))
+      const bytes = lies.transaction === undefined ? honest : lies.transaction(honest, id)
+      if (bytes !== undefined) yield bytes
+    }
+  })
+  transport.handle('blocks', async function* (_from, request) {
+    const { from, count } = unwrap(decodeBlocksRequest(request))
+    const honest = view().certified.slice(from - 1, from - 1 + count)
+    for (const block of lies.blocks?.(honest, from) ?? honest) yield encodeCertifiedBlock(block)
+  })
+  transport.handle('acts', async function* (_from, request) {
+    const { uuid, from } = unwrap(decodeActsRequest(request))
+    const honest = heightsOf(view(), uuid).filter((height) => height >= from)
+    yield encodeHeights(lies.acts?.(honest, from) ?? honest)
+  })
+  transport.handle('left-out', async function* (_from, request) {
+    const { uuid, from } = unwrap(decodeLeftOutRequest(request))
+    const { state, ballots } = view()
+    const honest = [...leftOutBallots(state, uuid, from)].map(({ position, id }) => {
+      const ballot = ballots.get(toHex(id))!
+      return { position, transaction: encodeTransaction({ kind: 'ballot', ballot }) }
+    })
+    for (const ballot of lies.leftOut?.(honest) ?? honest) yield encodePlacedBallot(ballot)
+  })
+  transport.handle('light', async function* (_from, bytes) {
+    const request = unwrap(decodeLightRequest(bytes))
+    const honest = lightAnswer(view(), request)
+    for (const block of lies.light?.(honest, request) ?? honest) yield encodeLightBlock(block)
+  })
+  transport.handle('election', async function* (_from, request) {
+    const uuid = unwrap(decodeUuid(request))
+    const answer = electionAnswer(view(), uuid)
+    yield sent(lies.election?.(answer, uuid) ?? answer, encodeElectionProof)
+  })
+  transport.handle('ballot', async function* (_from, bytes) {
+    const request = unwrap(decodeBallotRequest(bytes))
+    const answer = ballotAnswer(view(), request)
+    yield sent(lies.ballot?.(answer, request) ?? answer, encodeBallotProof)
+  })
+  transport.handle('archive', async function* (_from, request) {
+    const uuid = unwrap(decodeUuid(request))
+    const now = view()
+    const honest = [electionAnswer(now, uuid), await archiveOf(now, uuid)] as const
+    const [answer, archive] = lies.archive?.(...honest) ?? honest
+    yield sent(answer, encodeElectionProof)
+    if (lies.pieces !== undefined) yield* lies.pieces(archive)
+    else if (archive.length > 0) yield archive
+  })
+  transport.handle('submit', async function* (_from, request) {
+    const batch = unwrap(decodeTransactionBatch(request)).map(({ bytes }) => unwrap(decodeTransaction(bytes)))
+    submitted.push(...batch)
+    const outcomes = await lies.submit?.(batch)
+    yield encodeOutcomes(outcomes ?? batch.map(() => ({ code: 'accepted', detail: '' })))
+  })
+  await transport.start()
+  const name = transport.self
+  return { name, transport, submitted, address: transport.addresses()[0] ?? name }
+}
+
+/** Returns the heights of the blocks with acts of an election, by searching all blocks. */
+function heightsOf({ blocks }: View, uuid: string): readonly number[] {
+  return blocks.flatMap(({ header, transactions }) => {
+    const all = transactions.map((bytes) => unwrap(decodeTransaction(bytes)))
+    const isNamed = uuid.startsWith('id:')
+      ? all.some((one) => `id:${toHex(transactionId(one))}`.startsWith(uuid))
+      : subjectsOf(all).some((subject) => equalBytes(subject, subjectOf(uuid)))
+    return isNamed ? [header.height] : []
+  })
+}
+
+/**
+ * Returns an honest peer's answer to a light client: the blocks at which the validator set changed, and the target. Refuses heights above its head.
+ */
+function lightAnswer({ certified, state }: View, { from, to }: LightRequest): readonly SentLightBlock[] {
+  const target = to === 0 ? certified.length : to
+  if (certified[target - 1] === undefined) throw new NetworkError('refused', `no block ${to} yet`)
+  return [...setEnds(state, from + 1, target - 1, 9), target].map((height) => {
+    const { block, certificate } = certified[height - 1]!
+    const ends = setEnds(state, height, height, 1).length > 0
+    return {
+      header: encodeHeader(unwrap(decodeBlock(block)).header),
+      certificate,
+      validators: validatorsAt(state, height),
+      nextValidators: ends ? validatorsAt(state, height + 1) : [],
+    }
+  })
+}
+
+/** Encodes an answer: its head, and the proof as the ledger encodes it. */
+export function sent<T>({ head, ...proof }: Under<T>, encode: (proof: T) => Uint8Array): Uint8Array {
+  return encodeCertifiedAnswer({ head, proof: encode(proof as T) })
+}
+
+/** An honest answer about an election. */
+export function electionAnswer({ head, state }: View, uuid: string): ElectionAnswer {
+  return { head, ...proveElection(state, uuid) }
+}
+
+/** An honest answer about a ballot. */
+export function ballotAnswer({ head, state }: View, request: BallotRequest): BallotAnswer {
+  return { head, ...proveBallot(state, request) }
+}
+
+/** An honest answer about the growth of a board. */
+export function growthAnswer({ head, state }: View, { uuid, ballots }: GrowthRequest): GrowthAnswer {
+  return { head, ...proveBoardGrowth(state, uuid, ballots) }
+}
+
+/** An honest list of elections. */
+export function listAnswer({ head, state }: View, from: number): ListAnswer {
+  return { head, proofs: [...proveListing(state, from)] }
+}
+
+/** Returns the archive of an election; empty before the election opens. */
+export async function archiveOf({ state, ballots }: View, uuid: string): Promise<Uint8Array> {
+  const record = electionRecord(state, uuid)
+  if (record?.board === undefined) return new Uint8Array(0)
+  return writeArchive(archiveTimestamp(record), await entriesOf(state, uuid, ballots))
+}
+
+async function entriesOf(
+  state: State,
+  uuid: string,
+  ballots: View['ballots'],
+): Promise<readonly ArchiveEntry[]> {
+  const entries: ArchiveEntry[] = []
+  const ballotOf = async (id: Uint8Array) => {
+    const ballot = ballots.get(toHex(id))
+    if (ballot === undefined) throw new Error(`no ballot ${toHex(id)}`)
+    return ballot
+  }
+  for await (const entry of boardEntries(state, uuid, ballotOf)) entries.push(entry)
+  return entries
+}
+
+/** A clock that advances only during `sleep`. */
+export interface SleepClock {
+  readonly now: () => number
+  readonly sleep: (ms: number) => Promise<void>
+}
+
+/** Creates a clock on which `sleep` returns at once. `onSleep` can act while the time passes. */
+export function aSleepClock(onSleep: (now: number) => void = () => {}): SleepClock {
+  let now = 0
+  return {
+    now: () => now,
+    sleep: async (ms) => {
+      now += ms
+      onSleep(now)
+      // Answers that are on their way arrive before the time is over.
+      await new Promise((resolve) => setImmediate(resolve))
+    },
+  }
+}
+
+/** Creates a hub with a started transport for a client. */
+export async function aHub(): Promise<{ readonly hub: MemoryHub; readonly transport: Transport }> {
+  const hub = createMemoryHub()
+  const transport = hub.transport('client')
+  await transport.start()
+  return { hub, transport }
+}
+
+/** Returns the bytes with one bit changed. */
+export function flipped(bytes: Uint8Array, at: number = bytes.length - 1): Uint8Array {
+  return bytes.map((byte, i) => (i === at ? byte ^ 1 : byte))
+}
+
+/** Parses hexadecimal text in a test. */
+export function hexBytes(text: string): Uint8Array {
+  const bytes = fromHex(text)
+  if (bytes === undefined) throw new Error('not hexadecimal')
+  return bytes
+}

@@ -1,0 +1,69 @@
+/** Commands against two peers, whose chain is the test's and takes what the commands send. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Terminal } from '../../../apps/cli/context.ts'
+import { saveOfficeKey } from '../../../apps/office/keys.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { checkTransaction, genesisFile, type Transaction, transactionId } from '../../../core/ledger/index.ts'
+import type { SubmitOutcome } from '../../../network/index.ts'
+import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
+import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
+import { extend, privateKeyOf, type TestChain } from '../ledger/ledger-builders.ts'
+import { viewOf } from './certified-peers.ts'
+import { peersOfCommands } from './web-peers.ts'
+
+export interface ChainCommands {
+  /** Runs a command in the network of the chain. */
+  readonly run: (...args: readonly string[]) => Promise<CommandRun>
+  /** The same, with a person at the terminal. */
+  readonly runAt: (person: Terminal, ...args: readonly string[]) => Promise<CommandRun>
+  readonly path: (name: string) => string
+  /** Writes a file and returns its path. */
+  readonly write: (name: string, text: string) => string
+  /** Writes the private key of a party of the network and returns the path of the file. */
+  readonly key: (name: `${'administrator' | 'registrar'} ${number}`) => Promise<string>
+}
+
+/** The peers refuse the transactions for which `refuses` says so, as if they were too busy. With `accepted` they take and lose one. */
+export function withChainCommands(
+  chain: TestChain,
+  use: (commands: ChainCommands) => Promise<void>,
+  refuses: (transaction: Transaction) => boolean | 'accepted' = () => false,
+): Promise<void> {
+  const taken = new Set<string>()
+  const take = (transaction: Transaction): SubmitOutcome => {
+    const id = toHex(transactionId(transaction))
+    if (taken.has(id)) return { code: 'accepted', detail: '' }
+    const answer = refuses(transaction)
+    if (answer === 'accepted') return { code: 'accepted', detail: '' }
+    if (answer) return { code: 'draft-invalid', detail: 'not now' }
+    const checked = checkTransaction(chain.state, transaction, chain.state.head.time)
+    if (!checked.ok) return checked.error
+    extend(chain, [transaction])
+    taken.add(id)
+    return { code: 'accepted', detail: '' }
+  }
+  return inTemporaryDirectory(async (directory) => {
+    const path = (name: string): string => join(directory, name)
+    const write = (name: string, text: string | Uint8Array): string => {
+      writeFileSync(path(name), text)
+      return path(name)
+    }
+    write('genesis.json', genesisFile(chain.genesis))
+    if (chain.blocks.length === 0) extend(chain, [])
+    const submit = (batch: readonly Transaction[]): readonly SubmitOutcome[] => batch.map(take)
+    const peers = await peersOfCommands(chain.networkId, () => viewOf(chain), { submit })
+    const network = ['--genesis', path('genesis.json'), ...peers.options]
+    const key: ChainCommands['key'] = async (name) => {
+      const office = name.startsWith('registrar') ? 'registrar' : 'administrator'
+      await saveOfficeKey(path(`${name}.key`), privateKeyOf(name), { office, name })
+      return path(`${name}.key`)
+    }
+    try {
+      const runAt: ChainCommands['runAt'] = (person, ...args) => runCommand([...args, ...network], '', person)
+      await use({ run: (...args) => runCommand([...args, ...network]), runAt, path, write, key })
+    } finally {
+      await peers.stop()
+    }
+  })
+}

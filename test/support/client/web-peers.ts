@@ -1,0 +1,66 @@
+/** Peers for tests that answer over HTTP, as the nodes do that serve pages. */
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { Readable } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
+import { answerBody, WEB_PROTOCOLS, webPath, withAnswerer } from '../../../network/index.ts'
+import { createMemoryHub } from '../network/memory-hub.ts'
+import { type Lies, startPeer, type TestPeer, type View } from './certified-peers.ts'
+
+/** A peer at a web address of this machine. */
+export interface WebPeer extends TestPeer {
+  stop(): Promise<void>
+}
+
+/** Starts a peer like {@link startPeer}, on a free port. */
+export async function aWebPeer(networkId: Uint8Array, view: () => View, lies?: Lies): Promise<WebPeer> {
+  const { transport, answer } = withAnswerer(createMemoryHub().transport('web'))
+  const peer = await startPeer(transport, view, lies)
+  const protocols = new Map(WEB_PROTOCOLS.map((protocol) => [`/${webPath(networkId, protocol)}`, protocol]))
+  const server = createServer(async (request, response) => {
+    const protocol = protocols.get(request.url ?? '')
+    if (protocol === undefined) return response.writeHead(404).end()
+    response.setHeader('access-control-allow-origin', '*')
+    const body = Buffer.concat(await request.toArray())
+    const chunks = (signal: AbortSignal): AsyncIterable<Uint8Array> => answer(protocol, 'web', body, signal)
+    const options = { signal: new AbortController().signal, onFailure: () => undefined }
+    await pipeline(Readable.from(answerBody(protocol, chunks, options)), response).catch(() =>
+      response.destroy(),
+    )
+  })
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  return {
+    ...peer,
+    address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    stop: async () => {
+      server.closeAllConnections()
+      await new Promise((resolve) => server.close(resolve))
+      await transport.stop()
+    },
+  }
+}
+
+/** Two peers that answer the same. */
+export interface PeersOfCommands {
+  /** The options that make a command ask them. */
+  readonly options: readonly string[]
+  stop(): Promise<void>
+}
+
+/**
+ * Starts the peers that commands ask in most unit tests. HTTP takes less processor time than libp2p, which commands use in `test/e2e` and in
+ * `test/unit/cli/voter-commands.test.ts`.
+ */
+export async function peersOfCommands(
+  networkId: Uint8Array,
+  view: () => View,
+  lies?: Lies,
+): Promise<PeersOfCommands> {
+  const peers = [await aWebPeer(networkId, view, lies), await aWebPeer(networkId, view, lies)]
+  return {
+    options: ['--peer', ...peers.map(({ address }) => address)],
+    stop: async () => {
+      await Promise.all(peers.map((peer) => peer.stop()))
+    },
+  }
+}

@@ -1,0 +1,69 @@
+/** Drafts for tests of the clerk's desk, and the forms in which clerks write them. */
+import type { DraftContent, Template } from '../../../apps/desk/draft/content.ts'
+import type { Browser } from './desk.ts'
+
+/** A complete draft. */
+export const DRAFT: DraftContent = {
+  uuid: '',
+  name: 'The bridge',
+  description: '',
+  questions: [{ question: 'Shall it be built?', answers: ['Yes', 'No'], blank: true, min: 1, max: 1 }],
+  opensAt: '2027-05-03 08:00',
+  closesAt: '2027-05-14 18:00',
+  timeZone: 'Europe/Athens',
+}
+
+/** Returns a day in the future, as the fields of forms have it. */
+export const dayIn = (days: number): string =>
+  new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)
+
+/** What a clerk types into the form of a draft. */
+export const WRITTEN: Readonly<Record<string, string>> & { readonly name: string } = {
+  name: 'The "old" <bridge>',
+  'question-1': 'Shall it be rebuilt?',
+  ...{ 'opens-date': dayIn(20), 'opens-time': '08:00', 'closes-date': dayIn(30), 'closes-time': '18:00' },
+  zone: 'Europe/Athens',
+}
+
+/** The fields of a page's forms as the page has filled them in. */
+export function formFields(html: string): Record<string, string> {
+  const inputs = html.matchAll(/<input type="(?!checkbox|radio|file)[a-z]+"([^>]*)>/g)
+  const attribute = (tag: string, name: string): string =>
+    new RegExp(` ${name}="([^"]*)"`)
+      .exec(tag)?.[1]
+      ?.replaceAll('&quot;', '"')
+      .replaceAll('&lt;', '<')
+      .replaceAll('&gt;', '>') ?? ''
+  return {
+    ...Object.fromEntries(
+      [...inputs].map(([, tag = '']) => [attribute(tag, 'name'), attribute(tag, 'value')]),
+    ),
+    ...Object.fromEntries(
+      [...html.matchAll(/<textarea([^>]*)>([^<]*)</g)].map(([, tag = '', text = '']) => [
+        attribute(tag, 'name'),
+        text,
+      ]),
+    ),
+  }
+}
+
+/** Begins an election, and returns its id and the fields of its draft. */
+export async function beginDraft(
+  browser: Browser,
+  template: Template = 'yes-no',
+): Promise<Record<string, string>> {
+  const { election = '' } = formFields((await browser.open('new')).text)
+  await browser.send('new', { election, template })
+  const page = await browser.send('new', { election, template: 'one' })
+  return formFields(page.text)
+}
+
+/** Writes a complete draft, and returns its id. */
+export async function aDraftAtTheDesk(
+  browser: Browser,
+  more: Readonly<Record<string, string>> = {},
+): Promise<string> {
+  const fields = await beginDraft(browser)
+  await browser.send('draft', { ...fields, ...WRITTEN, ...more, does: 'save' })
+  return fields.election!
+}

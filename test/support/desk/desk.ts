@@ -1,0 +1,209 @@
+/** A clerk's desk for tests, in a directory of its own, beside a network in memory that answers over HTTP; and a browser without scripts. */
+import { strict as assert } from 'node:assert'
+import { mkdir, writeFile } from 'node:fs/promises'
+import { type IncomingHttpHeaders, type OutgoingHttpHeaders, request } from 'node:http'
+import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import { type DeskOptions, type RunningDesk, startDesk } from '../../../apps/desk/index.ts'
+import { saveOfficeKey } from '../../../apps/office/keys.ts'
+import { checkTransaction, genesisFile, type Transaction } from '../../../core/ledger/index.ts'
+import { MIN_SCRYPT_N } from '../../../node/limits.ts'
+import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
+import { type Lies, viewOf } from '../client/certified-peers.ts'
+import { aWebPeer } from '../client/web-peers.ts'
+import {
+  aChain,
+  aGenesis,
+  aTrustee,
+  extend,
+  privateKeyOf,
+  type TestChain,
+} from '../ledger/ledger-builders.ts'
+import { htmlFaults } from './html.ts'
+import { keepPage } from './kept-pages.ts'
+
+/** The passphrase of all keys of a test's desk. */
+export const PASSPHRASE = 'five green apples'
+
+/** Milliseconds between two looks at work that goes on. */
+const LOOK_MS = 100
+
+/** An answer of the desk. */
+export interface Reply {
+  readonly status: number
+  readonly headers: IncomingHttpHeaders
+  readonly text: string
+  /** The same, for files that are no text. */
+  readonly bytes: Uint8Array
+  /** The page that was shown in the end, relative to the others. */
+  readonly page: string
+}
+
+/** Pages that are no part of the desk: letters and reports to print, and the voters' page. */
+const DOCUMENTS = /^(?:letters-file|kept|vote|trial-letter)\b/
+
+/** What a person does in a browser without scripts. */
+export interface Browser {
+  /** The opened desk, such as `127.0.0.1:4711`. */
+  readonly host: string
+  readonly place: string
+  readonly cookie: string
+  /** Opens a page. Its HTML must be valid. */
+  open(page: string): Promise<Reply>
+  /** Sends a form, and follows to the next page. A field can be a file. */
+  send(page: string, fields: Readonly<Record<string, string | Uint8Array>>): Promise<Reply>
+}
+
+/** Sends a request with exactly these headers. */
+export function ask(
+  url: string,
+  headers: OutgoingHttpHeaders = {},
+  method = 'GET',
+  body: Uint8Array = new Uint8Array(0),
+): Promise<Omit<Reply, 'page'>> {
+  return new Promise((resolve, reject) => {
+    const sent = request(url, { method, headers }, async (response) => {
+      const bytes = Buffer.concat(await response.toArray())
+      resolve({ status: response.statusCode ?? 0, headers: response.headers, text: bytes.toString(), bytes })
+    })
+    sent.on('error', reject).end(body)
+  })
+}
+
+/** Opens a desk by the address that it printed. */
+export async function aBrowser(url: string): Promise<Browser> {
+  const { host, origin } = new URL(url)
+  const opened = await ask(url)
+  const cookie = /^[^;]+/.exec(opened.headers['set-cookie']?.[0] ?? '')?.[0] ?? ''
+  const place = /url=\/([\w-]+)\//.exec(opened.text)?.[1] ?? ''
+  const follow = async (
+    reply: Omit<Reply, 'page'>,
+    page: string,
+    translated?: (language: string) => Promise<string | undefined>,
+  ): Promise<Reply> => {
+    const { location } = reply.headers
+    if (location !== undefined) return open(location.slice(place.length + 2))
+    if (reply.headers['content-type']?.startsWith('text/html') === true && page !== 'letters-file') {
+      assert.deepEqual(await htmlFaults(reply.text), [], page)
+      if (!DOCUMENTS.test(page)) await keepPage(page, reply.text, translated)
+    }
+    return { ...reply, page }
+  }
+  const open = async (page: string): Promise<Reply> => {
+    const get = (headers = {}): ReturnType<typeof ask> =>
+      ask(`${origin}/${place}/${page}`, { cookie, ...headers })
+    const reply = await follow(await get(), page, async (language) => {
+      const { status, text } = await get({ 'accept-language': language })
+      return status === 200 ? text : undefined
+    })
+    if (reply.status !== 202) return reply
+    await wait(LOOK_MS)
+    return open(page)
+  }
+  const send: Browser['send'] = async (page, fields) => {
+    const data = new FormData()
+    for (const [name, value] of Object.entries(fields))
+      if (typeof value === 'string') data.set(name, value)
+      else data.set(name, new Blob([Buffer.from(value)]), 'file')
+    const encoded = new Response(data)
+    const headers = { cookie, origin, 'content-type': encoded.headers.get('content-type') ?? '' }
+    const body = new Uint8Array(await encoded.arrayBuffer())
+    return follow(await ask(`${origin}/${place}/${page}`, headers, 'POST', body), page)
+  }
+  return { host, place, cookie, open, send }
+}
+
+/** A desk and its network. */
+export interface DeskScene {
+  readonly browser: Browser
+  readonly chain: TestChain
+  readonly folder: string
+  /** The web address of the network's only node. */
+  readonly peer: string
+  /** Ends the node, as if the network were away. */
+  silence(): Promise<void>
+  /** Stops the desk and starts it again with the same folder. */
+  restart(): Promise<Browser>
+}
+
+export interface SceneOptions {
+  /** Whose key the desk has. Default: the first registrar's. */
+  readonly registrar?: string
+  /** Starts the desk. Default: in this process. */
+  readonly start?: (options: DeskOptions) => Promise<Pick<RunningDesk, 'url' | 'stop'>>
+  /** The protocol version of the network. Default: 1. */
+  readonly protocolVersion?: number
+  /** The number of administrators in the network. Default: 1. */
+  readonly administrators?: number
+  /** The number of registrars in the network. Default: 2. */
+  readonly registrars?: number
+  /** Called with each batch that the desk sends, before the network checks it. */
+  readonly sent?: (batch: readonly Transaction[], chain: TestChain) => void
+  /** Called when the network has taken transactions, before the desk gets the answer. */
+  readonly taken?: () => void
+}
+
+/** Calls `use` with a desk that has its network, and the keys of the first administrator and a registrar. */
+export function atADesk(
+  use: (scene: DeskScene) => Promise<void>,
+  {
+    registrar = 'registrar 1',
+    start = startDesk,
+    protocolVersion,
+    administrators = 1,
+    registrars = 2,
+    sent,
+    taken,
+  }: SceneOptions = {},
+): Promise<void> {
+  return inTemporaryDirectory(async (directory) => {
+    const version = protocolVersion === undefined ? {} : { protocolVersion }
+    const chain = aChain(
+      aGenesis({ trustees: [aTrustee('trustee 1')], registrars, administrators, ...version }),
+    )
+    extend(chain, [])
+    const submit: Lies['submit'] = (batch) => {
+      sent?.(batch, chain)
+      const checked = batch.map((one) => checkTransaction(chain.state, one, chain.state.head.time + 1))
+      const valid = batch.filter((_, i) => checked[i]!.ok)
+      if (valid.length > 0) {
+        extend(chain, valid)
+        taken?.()
+      }
+      return checked.map((one) => (one.ok ? { code: 'accepted', detail: '' } : one.error))
+    }
+    const node = await aWebPeer(chain.networkId, () => viewOf(chain), { submit })
+    const folder = join(directory, 'desk')
+    await mkdir(folder)
+    await writeFile(join(folder, 'desk.json'), JSON.stringify({ version: 1, peers: [node.address] }))
+    await writeFile(join(folder, 'genesis.json'), genesisFile(chain.genesis))
+    for (const [office, name] of [
+      ['administrator', 'administrator 1'],
+      ['registrar', registrar],
+    ] as const) {
+      await mkdir(join(folder, 'keys', office), { recursive: true })
+      const protection = { passphrase: PASSPHRASE, scryptN: MIN_SCRYPT_N }
+      await saveOfficeKey(
+        join(folder, 'keys', office, `${office}.key`),
+        privateKeyOf(name),
+        { office, name },
+        protection,
+      )
+    }
+    let desk = await start({ folder })
+    try {
+      await use({
+        browser: await aBrowser(desk.url),
+        ...{ chain, folder, peer: node.address, silence: () => node.stop() },
+        restart: async () => {
+          await desk.stop()
+          desk = await start({ folder })
+          return aBrowser(desk.url)
+        },
+      })
+    } finally {
+      await desk.stop()
+      await node.stop().catch(() => undefined)
+    }
+  })
+}

@@ -1,0 +1,51 @@
+/** Keeps each page of the desk that any test passes, if `PSEPHOS_KEEP_PAGES` names a directory, for the checks that need a real browser (`test/browser/desk/pages.test.ts`). */
+import { createHash } from 'node:crypto'
+import { existsSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { LANGUAGES } from '../../../apps/pages/index.ts'
+import { tagsOf } from './html.ts'
+
+const DIRECTORY = process.env.PSEPHOS_KEEP_PAGES
+
+/** Keeps a page unless there is one like it. `translated` loads it again in another language; pages that answer a form cannot be loaded again. */
+export async function keepPage(
+  page: string,
+  html: string,
+  translated?: (language: string) => Promise<string | undefined>,
+): Promise<void> {
+  if (DIRECTORY === undefined) return
+  const path = /^[\w-]*/.exec(page)?.[0] ?? ''
+  const name = join(DIRECTORY, `${path}-${stateOf(html)}`)
+  if (existsSync(`${name}.en.html`)) return
+  await writeFile(`${name}.en.html`, html)
+  if (translated === undefined) return
+  for (const language of Object.keys(LANGUAGES)) {
+    const text = language === 'en' ? undefined : await translated(language)
+    if (text?.includes(`<html lang="${language}"`)) await writeFile(`${name}.${language}.html`, text)
+  }
+}
+
+/** Names the state of a page by its kinds of tags. */
+function stateOf(html: string): string {
+  return createHash('sha256').update(kindsIn(html).join('\n')).digest('hex').slice(0, 8)
+}
+
+/** Returns which kinds of tags a page has, each with the one around it. Texts, ids and the number of rows do not matter. */
+export function kindsIn(html: string): readonly string[] {
+  const kinds = new Set<string>()
+  const around: string[] = []
+  for (const tag of tagsOf(html)) {
+    const [, end, name = ''] = /^<(\/?)([a-z]\w*)/.exec(tag) ?? []
+    if (end === '/') around.length = Math.max(0, around.lastIndexOf(name))
+    else if (name !== '') {
+      const parts = tag.match(/ (?:class|type|role|open|hidden|aria-invalid)(?:="[^"]*")?/g) ?? []
+      kinds.add(`${around.at(-1)} ${name}${parts.join('')}`)
+      if (!EMPTY.includes(name)) around.push(name)
+    }
+  }
+  return [...kinds].sort()
+}
+
+/** Tags without an end. */
+const EMPTY: readonly string[] = ['br', 'hr', 'img', 'input', 'link', 'meta']

@@ -1,0 +1,56 @@
+/** Every build of the kernel that runs on this machine. The wide kernel needs a C compiler. */
+import { strict as assert } from 'node:assert'
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
+import { mkdir, readdir, readFile, rename } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { Arithmetic } from '../../../core/crypto/index.ts'
+import { createKernel } from '../../../core/crypto/kernel/fastest.ts'
+import { KERNEL_KINDS } from '../../../core/crypto/kernel/kinds.ts'
+import { loadWideKernel, type WideKernel } from '../../../core/crypto/kernel/wide-kernel.ts'
+import { ROOT } from '../../../scripts/build/settings.ts'
+import { compileWideKernel } from '../../../scripts/build/wide-kernel.ts'
+
+/** Whether Linux says that the processor has the instructions of the wide kernel. */
+export const HAS_WIDE_INSTRUCTIONS: boolean =
+  process.platform === 'linux' && /\bavx512ifma\b/.test(readFileSync('/proc/cpuinfo', 'utf8'))
+
+/** Warnings are errors, and the portable build traps on undefined behaviour, such as an index beyond an array. */
+const STRICT = ['-Werror']
+const CHECKED = [...STRICT, '-fsanitize=undefined', '-fsanitize-undefined-trap-on-error']
+
+/** Compiles the wide kernel, or takes it from `.cache` if its sources have not changed. */
+export async function aWideKernel(isPortable: boolean): Promise<WideKernel> {
+  const sources = join(ROOT, 'core/crypto/kernel/wide')
+  const paths = (await readdir(sources)).sort().map((name) => join(sources, name))
+  const hash = createHash('sha256').update(`${isPortable}`)
+  for (const path of [...paths, join(ROOT, 'scripts/build/wide-kernel.ts'), import.meta.filename])
+    hash.update(await readFile(path))
+  const file = join(ROOT, '.cache', `wide-kernel-${hash.digest('hex').slice(0, 16)}.node`)
+  if (!existsSync(file)) {
+    await mkdir(join(ROOT, '.cache'), { recursive: true })
+    await compileWideKernel(`${file}.${process.pid}`, isPortable, isPortable ? CHECKED : STRICT)
+    await rename(`${file}.${process.pid}`, file)
+  }
+  const wide = loadWideKernel(file)
+  assert.ok(wide !== undefined, 'the wide kernel runs here')
+  return wide
+}
+
+/** The wide builds by their names: the portable one, and the real one if the processor has its instructions. */
+export async function wideKernels(): Promise<ReadonlyMap<string, WideKernel>> {
+  const real = HAS_WIDE_INSTRUCTIONS ? [['wide', await aWideKernel(false)] as const] : []
+  return new Map([...real, ['portable wide', await aWideKernel(true)]])
+}
+
+/** A new arithmetic for each build, by its name. The first is the fastest build in WebAssembly. */
+export async function everyKernel(): Promise<ReadonlyMap<string, Arithmetic>> {
+  const builds = [...KERNEL_KINDS.map((kind) => [kind, kind] as const), ...(await wideKernels())]
+  return new Map(
+    builds.map(([name, build]) => {
+      const kernel = createKernel(build)
+      assert.ok(kernel !== undefined, `this engine runs the ${name} kernel`)
+      return [name, kernel]
+    }),
+  )
+}

@@ -1,0 +1,88 @@
+/** An enrolment desk for tests of devices: an HTTP server on this machine that answers as the test says. */
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { text } from 'node:stream/consumers'
+import {
+  type DeskNotice,
+  deskKeyBytes,
+  type Entry,
+  type EntryReceipt,
+  receiptBytes,
+  ticketsHash,
+} from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { keyOf, signAs } from '../basics/parties.ts'
+
+/** The election whose roll is made, and its network. */
+export interface DeskPlace {
+  readonly network: string
+  readonly election: string
+}
+
+/** A status, and the body: JSON, or a text as it is. With the status 303, the body is an address. */
+export type DeskAnswer = readonly [status: number, body: unknown]
+
+export type DeskAnswers = (path: string, entry: Entry | undefined) => DeskAnswer
+
+export interface AnsweringDesk {
+  /** Without a slash at its end. */
+  readonly address: string
+  close(): void
+}
+
+export async function startAnsweringDesk(answers: DeskAnswers): Promise<AnsweringDesk> {
+  const server = createServer(async (request, response) => {
+    const body = await text(request)
+    const [status, json] = answers(request.url ?? '', body === '' ? undefined : (JSON.parse(body) as Entry))
+    if (status === 303) response.setHeader('location', String(json))
+    response.writeHead(status, { 'content-type': 'application/json' })
+    response.end(typeof json === 'string' ? json : JSON.stringify(json))
+  }).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  return {
+    address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/desk`,
+    close: () => {
+      server.closeAllConnections()
+      server.close()
+    },
+  }
+}
+
+/** The key of a desk, signed by a registrar of the test's networks. */
+export function aDeskKey(
+  { network, election }: DeskPlace,
+  registrar = 'registrar 1',
+  until: number = Date.now() + 3_600_000,
+): DeskNotice['key'] {
+  const key = { publicKey: toHex(keyOf('desk')), registrar: toHex(keyOf(registrar)), until }
+  return { ...key, signature: toHex(signAs(registrar, deskKeyBytes(network, election, key))) }
+}
+
+/** A valid receipt, unless the changes make it wrong. */
+export function aReceipt(
+  { network, election }: DeskPlace,
+  { tickets }: Pick<Entry, 'tickets'>,
+  changes: Partial<EntryReceipt> = {},
+): EntryReceipt {
+  const signed = { tickets: ticketsHash(tickets), time: 1000, ...changes }
+  const signature = toHex(signAs('desk', receiptBytes(network, election, signed)))
+  return { ...signed, key: aDeskKey({ network, election }), signature, ...changes }
+}
+
+/** What a desk says about itself. It takes entries for an hour. */
+export function aNotice({ network, election }: DeskPlace, changes: Partial<DeskNotice> = {}): DeskNotice {
+  const now = Date.now()
+  return {
+    version: 1,
+    network,
+    election,
+    opensAt: now - 1000,
+    closesAt: now + 3_600_000,
+    desks: [],
+    registrar: 'The court',
+    provider: 'The university',
+    key: aDeskKey({ network, election }),
+    ...changes,
+  }
+}

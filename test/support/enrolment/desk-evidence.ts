@@ -1,0 +1,62 @@
+/** The evidence of an enrolment desk for tests that need no desk: people who have logged in at a provider of the test. */
+import { generateKeyPairSync } from 'node:crypto'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { type JWK, SignJWT } from 'jose'
+import { Book } from '../../../apps/enrolment/book.ts'
+import { writeEvidence } from '../../../apps/enrolment/evidence.ts'
+import { exchangesOf } from '../../../apps/enrolment/terms.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+import { privateKeyOf } from '../basics/parties.ts'
+import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
+import { memoryDatabase } from '../storage/memory-database.ts'
+import type { DeskPlace } from './answering-desk.ts'
+import { aDeskKey } from './enrolment-desk.ts'
+import { anExchangedEntry, anOpenEntry } from './log-in-entries.ts'
+
+const ISSUER = 'https://login.example/'
+
+/**
+ * Writes what the desk of a registrar has after these people have logged in. They have e-mail addresses such as `ada@x.example`. `exchanges` has Belenios' JSON of the
+ * exchanges of the election.
+ */
+export async function someEvidence(
+  { network, election }: DeskPlace,
+  people: readonly string[],
+  closesAt: number,
+  registrar = 'registrar 1',
+  exchanges: readonly string[] = [],
+): Promise<Uint8Array> {
+  const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
+  const jwk: JWK = { ...(publicKey.export({ format: 'jwk' }) as JWK), alg: 'ES256' }
+  const at = Math.floor(closesAt / 1000) - 600
+  const { book } = await Book.open(memoryDatabase(), () => undefined)
+  await book.keepKeys([jwk])
+  for (const [place, name] of people.entries()) {
+    const open =
+      exchanges.length === 0
+        ? anOpenEntry({ network, election })
+        : anExchangedEntry({ network, election }, [...exchangesOf({ exchanges }).values()])
+    const claims = { iss: ISSUER, aud: 'desk', email: `${name}@x.example`, auth_time: at, iat: at }
+    const token = await new SignJWT({ ...claims, email_verified: true, nonce: open.nonce })
+      .setProtectedHeader({ alg: 'ES256' })
+      .sign(privateKey)
+    await book.enter({ entry: open.with(token), at, nonce: open.nonce, place, isTold: false })
+  }
+  const terms = {
+    ...{ network, election, opensAt: closesAt - 3_600_000, closesAt, issuer: ISSUER },
+    ...{ audiences: ['desk'], acr: [], person: { email: 'email' }, exchanges },
+  }
+  const key = aDeskKey(network, election, privateKeyOf(registrar), closesAt + 3_600_000)
+  return inTemporaryDirectory(async (directory) => {
+    const path = join(directory, toHex(systemRandom(8)))
+    await writeEvidence(
+      path,
+      { terms, electionName: 'The bridge', registrar, exportedAt: Date.now() },
+      book,
+      key,
+    )
+    return new Uint8Array(await readFile(path))
+  })
+}

@@ -1,0 +1,52 @@
+/** What a voter's device hands in at enrolment desks, without a network: a ticket for the election or for each of its exchanges, and a log-in. */
+
+import type { Entry, HandedTicket } from '../../../client/index.ts'
+import { fromHex, toHex } from '../../../core/base/index.ts'
+import type { Random } from '../../../core/crypto/index.ts'
+import { type AnyElection, anyBallotJson, createExchangeBallot } from '../../../core/election/any/index.ts'
+import {
+  createCredential,
+  createEnrolment,
+  credentialSecret,
+  logInNonce,
+  publicCredential,
+} from '../../../core/election/index.ts'
+import { systemRandom } from '../../../node/random.ts'
+
+/** An entry that still needs its log-in. */
+export interface OpenEntry {
+  readonly nonce: string
+  with(token: string): Entry
+}
+
+/** Makes an entry for a private credential, a new one by default. */
+export function anOpenEntry(
+  { network, election }: { readonly network: string; readonly election: string },
+  credential: string = createCredential(systemRandom),
+  random: Random = systemRandom,
+): OpenEntry {
+  const salt = random(32)
+  const ticket = { election, credential: publicCredential(credentialSecret(election, credential)) }
+  const nonce = logInNonce(fromHex(network, 32)!, [ticket], salt)
+  const { proof } = createEnrolment(election, nonce, credential, random)
+  const handed: HandedTicket = { election, credential: toHex(ticket.credential), proof: toHex(proof) }
+  return { nonce, with: (token) => ({ network, tickets: [handed], salt: toHex(salt), token }) }
+}
+
+/** Makes an entry for an election with these exchanges, each of which has one group. */
+export function anExchangedEntry(
+  { network, election }: { readonly network: string; readonly election: string },
+  exchanges: readonly { readonly belenios: AnyElection }[],
+  random: Random = systemRandom,
+): OpenEntry {
+  const salt = random(32)
+  const own = publicCredential(credentialSecret(election, createCredential(random)))
+  const tickets = exchanges.map(({ belenios }): HandedTicket => {
+    const secret = credentialSecret(belenios.uuid, createCredential(random))
+    const ballot = createExchangeBallot(belenios, secret, own, random)
+    return { election: belenios.uuid, credential: toHex(ballot.credential), ballot: anyBallotJson(ballot) }
+  })
+  const named = tickets.map((one) => ({ election: one.election, credential: fromHex(one.credential)! }))
+  const nonce = logInNonce(fromHex(network, 32)!, named, salt)
+  return { nonce, with: (token) => ({ network, tickets, salt: toHex(salt), token }) }
+}

@@ -1,0 +1,82 @@
+/** Elections whose voters enrol with a log-in, with exchanges. */
+import { strict as assert } from 'node:assert'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { decodePoint, multiplySecret, ORDER } from '../../../core/crypto/index.ts'
+import {
+  type AnyBallot,
+  anyBallotProblems,
+  type Exchange,
+  exchangedCredentials,
+  exchangeQuestion,
+  exchangeUuid,
+  isNumbersAnswer,
+} from '../../../core/election/any/index.ts'
+import { type ElectionDraft, electionCeremony, preparedElection } from '../../../core/ledger/index.ts'
+import { aCopy } from '../client/certified-peers.ts'
+import {
+  aChain,
+  aDraft,
+  aGenesis,
+  aPreparation,
+  aRoll,
+  extend,
+  recordOf,
+  type TestChain,
+  trusteeScalar,
+} from './ledger-builders.ts'
+import { WITH_ALL_QUESTIONS } from './mixing-builders.ts'
+
+/** The election whose roll is made. */
+export const ENROLLED: ElectionDraft = aDraft({
+  opensAt: aDraft().opensAt + 600_000,
+  closesAt: aDraft().closesAt + 600_000,
+})
+
+/** The draft of an exchange for {@link ENROLLED}, with its number. */
+export function anExchangeDraft(
+  number: number,
+  stated: Partial<Exchange> = {},
+  changes: Partial<ElectionDraft> = {},
+): ElectionDraft {
+  const { uuid: election } = ENROLLED
+  return {
+    ...aDraft(),
+    uuid: exchangeUuid(election, number),
+    name: `Exchange ${number}`,
+    questions: [exchangeQuestion({ election, weight: 1n, group: 0, groups: 1, isReserve: false, ...stated })],
+    ...changes,
+  }
+}
+
+/** A chain with {@link ENROLLED} and these exchanges, all in the phase `draft`. The trustees have made the keys, unless `withKeys` is false. */
+export function aChainWithExchanges(exchanges: readonly ElectionDraft[], withKeys = true): TestChain {
+  const chain = aCopy(emptyChain())
+  for (const one of [ENROLLED, ...exchanges]) {
+    const { draft, keys } = aPreparation(chain.networkId, one, aRoll(1))
+    extend(chain, [draft])
+    if (withKeys) extend(chain, keys)
+  }
+  return chain
+}
+
+/** What the trustees of an exchange decrypt from a ballot, which must be valid. In hexadecimal. */
+export function exchangedBy(chain: TestChain, ballot: AnyBallot): string {
+  const { uuid } = ballot
+  const exchange = preparedElection(recordOf(chain, uuid), electionCeremony(chain.state, uuid)!)!
+  assert.deepEqual(anyBallotProblems(exchange, [ballot]), [[]])
+  const [answer] = ballot.answers
+  assert.ok(answer !== undefined && isNumbersAnswer(answer))
+  const { alpha, beta } = answer.choices
+  const secret = ['validator 1', 'validator 2'].reduce((sum, name) => sum + trusteeScalar(uuid, name), 0n)
+  const mask = multiplySecret(unwrap(decodePoint(alpha)), secret % ORDER)
+  return exchangedCredentials([unwrap(decodePoint(beta)).subtract(mask)])
+    .map(toHex)
+    .join()
+}
+
+let made: TestChain | undefined
+
+function emptyChain(): TestChain {
+  made ??= aChain(aGenesis({ validators: 4 }), WITH_ALL_QUESTIONS)
+  return made
+}

@@ -1,0 +1,71 @@
+/** Creates blocks, proposals and certificates of faulty validators, which sign anything with their own keys. */
+import { strict as assert } from 'node:assert'
+import {
+  type Certificate,
+  encodeCertificate,
+  encodeMessage,
+  statementBytes,
+} from '../../../consensus/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import {
+  type Block,
+  blockId,
+  buildBlock,
+  encodeBlock,
+  type State,
+  type Transaction,
+} from '../../../core/ledger/index.ts'
+import { encodeCertifiedBlock, encodeEnvelope } from '../../../network/index.ts'
+import { nameOf } from '../node/node-network.ts'
+import { signAs } from './ledger-builders.ts'
+
+/** Creates the next block on a state with these transactions, without verifying their proofs. Fails if the ledger's cheap rules refuse one. */
+export function aForgedBlock(state: State, transactions: readonly Transaction[], time: number): Block {
+  const { block } = buildBlock(state, transactions, time, { isVerified: () => true, ballots: new Map() })
+  assert.equal(block.transactions.length, transactions.length)
+  return block
+}
+
+/** Returns the gossip payload in which a validator proposes a block in round 0. */
+export function aProposal(networkId: Uint8Array, validator: number, block: Block): Uint8Array {
+  const statement = {
+    kind: 'proposal' as const,
+    height: block.header.height,
+    round: 0,
+    blockId: toHex(blockId(block.header)),
+  }
+  const signature = signAs(nameOf(validator), statementBytes(networkId, statement))
+  const message = encodeMessage({
+    kind: 'proposal',
+    signed: { statement, validator, signature },
+    roundChanges: [],
+    prepares: [],
+  })
+  return encodeEnvelope({ message, block: encodeBlock(block) })
+}
+
+/** Creates a certificate for a block with the commits of these validators, in the given order. */
+export function aCertificate(
+  networkId: Uint8Array,
+  block: Block,
+  validators: readonly number[],
+): Certificate {
+  const id = toHex(blockId(block.header))
+  const { height } = block.header
+  const statement = { kind: 'commit' as const, height, round: 0, blockId: id }
+  const bytes = statementBytes(networkId, statement)
+  return {
+    height,
+    round: 0,
+    blockId: id,
+    signatures: validators.map((validator) => ({
+      validator,
+      signature: signAs(nameOf(validator), bytes),
+    })),
+  }
+}
+
+/** Encodes a block and its certificate for sending. */
+export function certified(block: Block, certificate: Certificate): Uint8Array {
+  return encodeCertifiedBlock({ block: encodeBlock(block), certificate: encodeCertificate(certificate) })
+}

@@ -1,0 +1,106 @@
+/** Builds motions and approvals of named validators, and releases that know other protocol versions. */
+import {
+  atStep,
+  governance,
+  type Measure,
+  motionStep,
+  type Office,
+  type OfficeChange,
+  RELEASE,
+  type Release,
+  type TransactionOf,
+  transactionId,
+  type VersionRules,
+} from '../../../core/ledger/index.ts'
+import { aChain, aGenesis, extend, keyOf, signed, type TestChain } from './ledger-builders.ts'
+
+type Place = Pick<TestChain, 'networkId' | 'state'>
+
+/** Creates a motion to use version 2 from a height on (default 5,000). `decisions` defaults to the number of decisions so far. */
+export function aMotion(
+  place: Place,
+  name: string,
+  { version = 2, from = 5000 }: { readonly version?: number; readonly from?: number } = {},
+  decisions?: number,
+): TransactionOf<'motion'> {
+  return aMotionFor(place, name, { kind: 'upgrade', version, from }, decisions)
+}
+
+/** Creates a motion for any measure. */
+export function aMotionFor(
+  { networkId, state }: Place,
+  name: string,
+  measure: Measure,
+  decisions: number = governance(state).decisions,
+): TransactionOf<'motion'> {
+  const motion = { kind: 'motion', validator: keyOf(name), decisions, measure } as const
+  const step = motionStep(state.inside, state.head.height + 1, state.release)
+  return signed(networkId, atStep(motion, step), name) as TransactionOf<'motion'>
+}
+
+/** Creates a change of an office: somebody joins, leaves, or takes over another's seat. The parties are given by name. */
+export function aChange(
+  office: Office,
+  { leaving, joining }: { readonly leaving?: string; readonly joining?: string },
+): OfficeChange {
+  return {
+    office,
+    ...(leaving === undefined ? {} : { leaving: keyOf(leaving) }),
+    ...(joining === undefined
+      ? {}
+      : { joining: { name: joining, publicKey: keyOf(joining), addresses: [] } }),
+  }
+}
+
+/** Creates a named validator's acceptance of the seat that was decided at a height. */
+export function anAcceptance(
+  { networkId }: Pick<Place, 'networkId'>,
+  name: string,
+  decided: number,
+): TransactionOf<'acceptance'> {
+  const acceptance = { kind: 'acceptance', validator: keyOf(name), decided } as const
+  return signed(networkId, acceptance, name) as TransactionOf<'acceptance'>
+}
+
+/** Creates an approval of a motion, which is given as a transaction or by its id. */
+export function anApproval(
+  { networkId }: Pick<Place, 'networkId'>,
+  name: string,
+  motion: TransactionOf<'motion'> | Uint8Array,
+): TransactionOf<'approval'> {
+  const id = motion instanceof Uint8Array ? motion : transactionId(motion)
+  return signed(
+    networkId,
+    { kind: 'approval', validator: keyOf(name), motion: id },
+    name,
+  ) as TransactionOf<'approval'>
+}
+
+const [VERSION_1, VERSION_2] = RELEASE.versions as [VersionRules, VersionRules]
+
+/** A release that knows only the first protocol version, like that of commit 105071f. */
+export const OLD_RELEASE: Release = { ...RELEASE, versions: [VERSION_1] }
+
+/** A release whose version 2 is visible in blocks, too: it refuses evidence, which version 1 always accepts. */
+export const NEXT_RELEASE: Release = {
+  ...RELEASE,
+  versions: [VERSION_1, { ...VERSION_2, takes: (kind) => kind !== 'evidence' }],
+}
+
+/** A release that knows one more version than the current one. */
+export const LATER_RELEASE: Release = { ...RELEASE, versions: [...RELEASE.versions, VERSION_2] }
+
+/** Creates a chain whose validators have decided to use version 2 from a height on. */
+export function aChainUpgradedAt(from: number): TestChain {
+  const chain = aChain(aGenesis({ noticeBlocks: 2 }))
+  const motion = aMotion(chain, 'validator 1', { from })
+  extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
+  return chain
+}
+
+/** Creates a chain whose next block has version 2. */
+export function anUpgradedChain(): TestChain {
+  const chain = aChainUpgradedAt(3)
+  extend(chain, [])
+  return chain
+}

@@ -1,0 +1,267 @@
+/** Builds elections whose rolls come from exchanges, and what registrars and trustees publish to strike off voters by their tickets. */
+import { strict as assert } from 'node:assert'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import type { Point } from '../../../core/crypto/index.ts'
+import {
+  combineDecryptions,
+  createExchangeBallot,
+  decodeRow,
+  type Exchange,
+  exchangedCredentials,
+  exchangeQuestion,
+  exchangeUuid,
+} from '../../../core/election/any/index.ts'
+import { publicCredential } from '../../../core/election/index.ts'
+import { trusteesOf } from '../../../core/ledger/elections/trustees.ts'
+import {
+  createTicketDecryption,
+  createTicketShuffle,
+  type ElectionDraft,
+  electionCeremony,
+  factorsIn,
+  openedCredentials,
+  ownerOf,
+  splitTicketStrikes,
+  type TicketBatch,
+  type Transaction,
+  trusteePlace,
+} from '../../../core/ledger/index.ts'
+import { findElection } from '../../../core/ledger/state/state.ts'
+import { shareOf } from './ceremony-builders.ts'
+import {
+  aChain,
+  aDraft,
+  aGenesis,
+  anOpenElection,
+  anyBeleniosOf,
+  aPreparation,
+  aRoll,
+  cast,
+  closeElection,
+  extend,
+  keyOf,
+  recordOf,
+  secretOf,
+  seededRandom,
+  signed,
+  type TestChain,
+  thresholdTrustees,
+  trusteeScalar,
+} from './ledger-builders.ts'
+import { aLongDecryption, aShuffle } from './mixing-builders.ts'
+
+export const ELECTION: string = aDraft().uuid
+export const TWO_OF_THREE: Partial<ElectionDraft> = thresholdTrustees(3, 2)
+
+/** A voter has the ticket of the test voter with this number, and the credential of the test voter 1,000 higher. */
+export function ticketOf(voter: number): Uint8Array {
+  return publicCredential(secretOf(voter))
+}
+export function credentialOf(voter: number): Uint8Array {
+  return publicCredential(secretOf(credentialNumber(voter)))
+}
+export function credentialNumber(voter: number): number {
+  return 1000 + voter
+}
+
+interface ExchangeOptions {
+  readonly voters: number
+  /** Voters who did not hand in a credential. */
+  readonly without?: readonly number[]
+  readonly number?: number
+  readonly stated?: Partial<Exchange>
+  readonly draft?: Partial<ElectionDraft>
+}
+
+function exchangeDraft(chain: TestChain, number: number, stated: Partial<Exchange> = {}): ElectionDraft {
+  const question = exchangeQuestion({
+    ...{ election: ELECTION, weight: 1n, group: 0, groups: 1, isReserve: false },
+    ...stated,
+  })
+  const { time } = chain.state.head
+  return aDraft({
+    ...TWO_OF_THREE,
+    ...{ uuid: exchangeUuid(ELECTION, number), questions: [question] },
+    ...{ opensAt: time + 5000, closesAt: time + 10_000 },
+  })
+}
+
+/** Drafts an exchange and does nothing for it, so that it is abandoned at its opening. */
+export function draftExchange(chain: TestChain, number: number): void {
+  extend(chain, [aPreparation(chain.networkId, exchangeDraft(chain, number), aRoll(1)).draft])
+}
+
+/** Holds an exchange for {@link ELECTION}. Returns the credentials that came out. */
+export function holdExchange(
+  chain: TestChain,
+  { voters, without = [], number = 0, stated, draft }: ExchangeOptions,
+): readonly Uint8Array[] {
+  const uuid = exchangeUuid(ELECTION, number)
+  anOpenElection(chain, { voters, draft: { ...exchangeDraft(chain, number, stated), ...draft } })
+  const exchange = anyBeleniosOf(chain, uuid)
+  const present = Array.from({ length: voters }, (_, voter) => voter).filter((one) => !without.includes(one))
+  extend(
+    chain,
+    present.map((voter) =>
+      cast(createExchangeBallot(exchange, secretOf(voter), credentialOf(voter), seededRandom(`b ${voter}`))),
+    ),
+  )
+  closeElection(chain, uuid)
+  for (const publish of [aShuffle, aLongDecryption])
+    for (const name of shufflersOf(chain, uuid))
+      for (const part of publish(chain, uuid, name)) extend(chain, [part])
+  assert.equal(recordOf(chain, uuid).phase, 'tallied', recordOf(chain, uuid).reason)
+  return exchangedCredentials(decryptedPoints(chain, uuid))
+}
+
+/** As many trustees as can decrypt. */
+function shufflersOf(chain: TestChain, uuid: string): readonly string[] {
+  const { mandatoryTrustees, trustees, trusteeThreshold } = recordOf(chain, uuid).draft
+  return [...mandatoryTrustees, ...trustees.slice(0, trusteeThreshold)].map(({ name }) => name)
+}
+
+function decryptedPoints(chain: TestChain, uuid: string): readonly Point[] {
+  const election = findElection(chain.state, uuid)
+  assert.ok(election?.mixnet)
+  const { record, ceremony, mixnet } = election
+  const row = mixnet.shuffles.at(-1)!.ciphertexts[0]!
+  const decryptions = record.decryptions.map(({ owner }, i) => ({
+    owner,
+    decryption: mixnet.decryptions[i]!,
+  }))
+  const tally = { ciphertexts: [decodeRow(row)!] }
+  return unwrap(combineDecryptions(trusteesOf(record.draft, ceremony), tally, decryptions)).flat()
+}
+
+/** A chain with the protocol version that knows tickets. */
+export function aTicketChain(protocolVersion = 3): TestChain {
+  return aChain(aGenesis({ validators: 4, protocolVersion }))
+}
+
+/** A chain with an exchange and its election, which is frozen. */
+export function anExchangedElection(options: ExchangeOptions, protocolVersion?: number): TestChain {
+  const chain = aTicketChain(protocolVersion)
+  freezeElection(chain, holdExchange(chain, options))
+  return chain
+}
+
+/** Drafts {@link ELECTION} with these voters and brings it to `frozen`. */
+export function freezeElection(
+  chain: TestChain,
+  credentials: readonly Uint8Array[],
+  changes: Partial<ElectionDraft> = TWO_OF_THREE,
+): void {
+  const { time } = chain.state.head
+  const draft = aDraft({ opensAt: time + 10_000, closesAt: time + 60_000, ...changes })
+  const roll = credentials.map((credential) => ({ credential, weight: 1n }))
+  const { draft: first, keys, chunks, signatures } = aPreparation(chain.networkId, draft, roll)
+  extend(chain, [first])
+  extend(chain, [...keys, ...chunks, ...signatures])
+  assert.equal(recordOf(chain, ELECTION).phase, 'frozen')
+}
+
+export function openElection(chain: TestChain): void {
+  extend(chain, [], recordOf(chain, ELECTION).draft.opensAt)
+}
+
+/** A registrar's list of tickets. */
+export function aTicketStrike(
+  { networkId }: Pick<TestChain, 'networkId'>,
+  name: string,
+  voters: readonly number[],
+): Transaction {
+  const [list] = splitTicketStrikes(ELECTION, keyOf(name), voters.map(ticketOf))
+  assert.ok(list)
+  return signed(networkId, list, name)
+}
+
+/** Names tickets by as many registrars as are needed. */
+export function nameTickets(chain: TestChain, voters: readonly number[]): void {
+  extend(
+    chain,
+    ['registrar 1', 'registrar 2'].map((name) => aTicketStrike(chain, name, voters)),
+  )
+}
+
+export function openBatches(chain: TestChain): readonly TicketBatch[] {
+  return recordOf(chain, ELECTION).tickets?.open ?? []
+}
+
+/** A trustee's shuffle of an open batch. `change` can falsify it. */
+export function aTicketShuffle(
+  chain: TestChain,
+  name: string,
+  batch: TicketBatch = openBatches(chain)[0]!,
+  change: (shuffle: Uint8Array) => Uint8Array = (same) => same,
+): Transaction {
+  const exchange = anyBeleniosOf(chain, exchangeUuid(ELECTION, batch.exchange))
+  const step = batch.shuffles.length
+  const shuffle = createTicketShuffle(exchange, batch.ciphertexts, seededRandom(`ticket shuffle of ${name}`))
+  return signed(
+    chain.networkId,
+    {
+      kind: 'ticketShuffle',
+      ...{ uuid: ELECTION, trustee: keyOf(name), batch: batch.number, step },
+      tickets: step === 0 ? batch.tickets : [],
+      shuffle: change(shuffle),
+    },
+    name,
+  )
+}
+
+/** The private key of a trustee for an exchange. */
+export function exchangeKeyOf(chain: TestChain, uuid: string, name: string): bigint {
+  const { draft } = recordOf(chain, uuid)
+  const isMandatory = draft.mandatoryTrustees.some((trustee) => trustee.name === name)
+  return isMandatory ? trusteeScalar(uuid, name) : shareOf(draft, electionCeremony(chain.state, uuid)!, name)
+}
+
+/** A trustee's decryption of an open batch. */
+export function aTicketDecryption(
+  chain: TestChain,
+  name: string,
+  batch: TicketBatch = openBatches(chain)[0]!,
+  change: (made: { decryption: Uint8Array; credentials: readonly Uint8Array[] }) => {
+    decryption: Uint8Array
+    credentials: readonly Uint8Array[]
+  } = (same) => same,
+): Transaction {
+  const uuid = exchangeUuid(ELECTION, batch.exchange)
+  const record = recordOf(chain, uuid)
+  const ceremony = electionCeremony(chain.state, uuid)!
+  const random = seededRandom(`ticket decryption of ${name}`)
+  const decryption = createTicketDecryption(
+    anyBeleniosOf(chain, uuid),
+    batch.ciphertexts,
+    exchangeKeyOf(chain, uuid, name),
+    random,
+  )
+  const owner = ownerOf(record.draft, ceremony, trusteePlace(record.draft, keyOf(name))!)!
+  const own = { owner, factors: factorsIn(decryption, batch.tickets.length) }
+  const credentials =
+    openedCredentials({ record, ceremony }, batch.ciphertexts, [...batch.decryptions, own]) ?? []
+  return signed(
+    chain.networkId,
+    {
+      kind: 'ticketDecryption',
+      ...{ uuid: ELECTION, trustee: keyOf(name), batch: batch.number, step: batch.decryptions.length },
+      ...change({ decryption, credentials }),
+    },
+    name,
+  )
+}
+
+/** Lets these trustees shuffle and decrypt all batches, those that begin meanwhile, too. */
+export function openTickets(chain: TestChain, names: readonly string[] = ['trustee 1', 'trustee 2']): void {
+  extend(chain, [])
+  while (openBatches(chain).length > 0) {
+    for (const name of names) extend(chain, [aTicketShuffle(chain, name)])
+    for (const name of names) extend(chain, [aTicketDecryption(chain, name)])
+    extend(chain, [])
+  }
+}
+
+/** The credentials in hexadecimal, sorted. */
+export function inHex(credentials: readonly Uint8Array[]): readonly string[] {
+  return credentials.map(toHex).sort()
+}

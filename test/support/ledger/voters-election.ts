@@ -1,0 +1,117 @@
+/** An open election whose voters have private credentials, like real voters. */
+
+import { signedHead } from '../../../client/light/block.ts'
+import { certifiedPart } from '../../../client/voting/certified-part.ts'
+import type { ChallengeParts } from '../../../client/voting/challenge.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import {
+  type Ballot,
+  createCredential,
+  credentialSecret,
+  type Election,
+  encryptBallot,
+  publicCredential,
+  type RollEntry,
+  recorded,
+  signBallot,
+  type UnsignedBallot,
+} from '../../../core/election/index.ts'
+import type { ElectionDraft, Release } from '../../../core/ledger/index.ts'
+import { aCopy, ballotAnswer, viewOf } from '../client/certified-peers.ts'
+import {
+  aChain,
+  aDraft,
+  aGenesis,
+  aPreparation,
+  beleniosOf,
+  extend,
+  recordOf,
+  seededRandom,
+  type TestChain,
+} from './ledger-builders.ts'
+import { ALL_TYPES, WITH_ALL_QUESTIONS } from './mixing-builders.ts'
+
+/** The election's uuid. */
+export const VOTERS_UUID: string = aDraft().uuid
+/** The private credentials of its voters. */
+export const CREDENTIALS: readonly string[] = [1, 2].map((voter) =>
+  createCredential(seededRandom(`credential ${voter}`)),
+)
+
+/** The first answer to its question. */
+export const YES: readonly (readonly number[])[] = [[1, 0]]
+
+/** Returns the public credential of a private one. */
+export function publicOf(credential: string): Uint8Array {
+  return publicCredential(credentialSecret(VOTERS_UUID, credential))
+}
+
+let made: TestChain | undefined
+let madeOfAllTypes: TestChain | undefined
+
+/** Returns a copy of the chain with the election and four validators. The chain is made only once. */
+export function aVotersElection(): TestChain {
+  made ??= makeVotersElection(aDraft())
+  return aCopy(made)
+}
+
+/** Returns a copy of a chain like that of {@link aVotersElection}, but its election has a question of each type. */
+export function aVotersElectionOfAllTypes(): TestChain {
+  madeOfAllTypes ??= makeVotersElection(aDraft({ questions: ALL_TYPES }), WITH_ALL_QUESTIONS)
+  return aCopy(madeOfAllTypes)
+}
+
+function makeVotersElection(planned: ElectionDraft, release?: Release): TestChain {
+  const chain = aChain(aGenesis({ validators: 4 }), release)
+  const roll = CREDENTIALS.map((credential): RollEntry => {
+    return { credential: publicOf(credential), weight: 1n }
+  }).sort((a, b) => (toHex(a.credential) < toHex(b.credential) ? -1 : 1))
+  const { draft, keys, chunks, signatures } = aPreparation(chain.networkId, planned, roll)
+  extend(chain, [draft])
+  extend(chain, [...keys, ...chunks, ...signatures])
+  extend(chain, [], recordOf(chain, VOTERS_UUID).draft.opensAt)
+  return chain
+}
+
+/** A ballot of the first credential, with the randomness that encrypted it. */
+export interface MadeBallot {
+  readonly election: Election
+  readonly ballot: Ballot
+  readonly unsigned: UnsignedBallot
+  readonly randomness: Uint8Array
+}
+
+/** Makes a ballot as a voter's device does. A device that lies about the election uses another one. */
+export function madeBallot(
+  chain: TestChain,
+  answers: readonly (readonly number[])[] = YES,
+  seed = 'a device',
+  election: Election = beleniosOf(chain, VOTERS_UUID),
+): MadeBallot {
+  const credential = CREDENTIALS[0]!
+  const chance = recorded(seededRandom(seed))
+  const encrypted = unwrap(encryptBallot(election, publicOf(credential), answers, chance.random))
+  const randomness = chance.drawn()
+  const secret = credentialSecret(VOTERS_UUID, credential)
+  const { ballot } = signBallot(encrypted, secret, seededRandom('nonce'))
+  return { election, ballot, unsigned: encrypted.unsigned, randomness }
+}
+
+/** Returns the parts of the ballot's challenge. The device claims that the ballot is a yes. */
+export function challengeOf(
+  chain: TestChain,
+  { election, unsigned, randomness }: MadeBallot,
+): ChallengeParts {
+  const { head, ...proof } = ballotAnswer(viewOf(chain), {
+    uuid: VOTERS_UUID,
+    credential: unsigned.credential,
+  })
+  const trust = { genesis: chain.genesis, networkId: chain.networkId }
+  return {
+    networkId: chain.networkId,
+    certified: certifiedPart({ head: unwrap(signedHead(head)), proof }, { path: [], validators: [] }, trust),
+    election,
+    ballot: unsigned,
+    opening: { answers: YES, randomness },
+  }
+}

@@ -1,0 +1,46 @@
+/** Creates ballots of a test election as jobs for the verifier. */
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import { GENERATOR } from '../../../core/crypto/index.ts'
+import {
+  accelerateBallot,
+  type Ballot,
+  ballotId,
+  createElection,
+  createUuid,
+  type Election,
+  encodeBallot,
+} from '../../../core/election/index.ts'
+import type { BallotJob } from '../../../node/verifier/verifier.ts'
+import { aBallot, QUESTIONS, seededRandom } from '../ledger/ledger-builders.ts'
+
+export function anElectionNamed(name: string): Election {
+  const uuid = createUuid(seededRandom('verifier'))
+  return createElection({ name, description: '', publicKey: GENERATOR, questions: QUESTIONS, uuid })
+}
+
+/** A job for a ballot with homomorphic answers only. */
+export type PlainJob = BallotJob & { readonly election: Election; readonly ballot: Ballot }
+
+/** Creates valid ballots of `count` voters. */
+export function ballotsOf(election: Election, count: number): readonly Ballot[] {
+  return Array.from({ length: count }, (_, voter) => aBallot(election, voter))
+}
+
+export function jobsOf(election: Election, ballots: readonly Ballot[]): readonly PlainJob[] {
+  return ballots.map((ballot) => ({
+    election,
+    ballot,
+    encoded: encodeBallot(ballot),
+    id: toHex(ballotId(ballot)),
+  }))
+}
+
+/** Returns the ballot with a wrong signature. */
+export function spoiled(ballot: Ballot, challenge: bigint = ballot.signature.challenge): Ballot {
+  return { ...ballot, signature: { challenge, response: ballot.signature.response - 1n } }
+}
+
+/** Returns the jobs with valid accelerators. */
+export function accelerated(jobs: readonly PlainJob[]): readonly PlainJob[] {
+  return jobs.map((job) => ({ ...job, accelerator: unwrap(accelerateBallot(job.election, job.ballot)) }))
+}

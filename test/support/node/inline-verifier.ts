@@ -1,0 +1,75 @@
+/** A verifier of ballots without threads. */
+import {
+  type AnyBallot,
+  type AnyElection,
+  type BallotOutcome,
+  verifyAnyBallots,
+} from '../../../core/election/index.ts'
+import type { Clock } from '../../../node/clock.ts'
+import { MAX_VERIFIER_JOBS } from '../../../node/limits.ts'
+import type { BallotJob, BallotVerifier, Urgency } from '../../../node/verifier/verifier.ts'
+
+interface Waiting {
+  readonly job: BallotJob
+  readonly done: (outcome: BallotOutcome) => void
+}
+
+/** Verifies one ballot. */
+export type Verify = (election: AnyElection, ballot: AnyBallot) => BallotOutcome['verdict']
+
+export interface InlineVerifierOptions {
+  readonly clock: Clock
+  /** Defaults to `verifyAnyBallots`. Tests may pass a function that remembers earlier results. */
+  readonly verify?: Verify
+  /** Defaults to MAX_VERIFIER_JOBS. */
+  readonly maxJobs?: number
+}
+
+/** Verifies in this thread, one ballot after the other, and lets other work run in between. */
+export function createInlineVerifier(options: InlineVerifierOptions): BallotVerifier {
+  const maxJobs = options.maxJobs ?? MAX_VERIFIER_JOBS
+  const verify = options.verify ?? ((election, ballot) => verifyAnyBallots(election, [ballot])[0]!)
+  const queues: Record<Urgency, Waiting[]> = { urgent: [], normal: [], background: [] }
+  let isRunning = false
+  let isStopped = false
+
+  const run = async (): Promise<void> => {
+    if (isRunning) return
+    isRunning = true
+    while (!isStopped) {
+      const waiting = queues.urgent.shift() ?? queues.normal.shift() ?? queues.background.shift()
+      if (waiting === undefined) break
+      // Accelerators only help with batches, so they are ignored here.
+      waiting.done({ verdict: verify(waiting.job.election, waiting.job.ballot), accelerator: 'none' })
+      await options.clock.pause()
+    }
+    isRunning = false
+  }
+  const pending = (): number => queues.urgent.length + queues.normal.length
+  return {
+    verify: (jobs, urgency) => {
+      if (isStopped) return Promise.resolve('busy')
+      if (urgency !== 'urgent' && queues[urgency].length + jobs.length > maxJobs) {
+        return Promise.resolve('busy')
+      }
+      const outcomes = jobs.map(
+        (job) =>
+          new Promise<BallotOutcome>((done) => {
+            queues[urgency].push({ job, done })
+          }),
+      )
+      void run()
+      return Promise.all(outcomes)
+    },
+    pending,
+    room: async () => {
+      while (!isStopped && queues.normal.length > maxJobs / 2) await options.clock.pause()
+    },
+    stop: async () => {
+      isStopped = true
+      queues.urgent.length = 0
+      queues.normal.length = 0
+      queues.background.length = 0
+    },
+  }
+}

@@ -1,0 +1,39 @@
+/**
+ * A thread that verifies ballots like `node/verifier/verifier-worker.ts`, but dies when the election's name says so: from `company` (more than one
+ * ballot at a time), from `poison` (a ballot whose signature has a certain challenge, even alone), or always.
+ */
+import { parentPort } from 'node:worker_threads'
+import { assert } from '../../../core/base/index.ts'
+import type { Ballot } from '../../../core/election/index.ts'
+import type { Batch, Verdicts } from '../../../node/verifier/verifier-worker.ts'
+
+/** The names of these elections. */
+export const DEATHS = { company: 'dies of company', poison: 'dies of poison', always: 'dies' } as const
+/** The challenge of a signature that kills the thread. */
+export const POISON = 7n
+
+let json = ''
+parentPort?.on('message', async (batch: Batch) => {
+  json = batch.elections[0]?.json ?? json
+  const { name } = JSON.parse(json) as { name: string }
+  if (name === DEATHS.always || (name === DEATHS.company && batch.lengths.length > 2)) process.exit(1)
+  // Only now, because this takes most of a thread's start.
+  const { decodeBallot, parseElection, verifyBallots } = await import('../../../core/election/index.ts')
+  const ballots: Ballot[] = []
+  let at = 0
+  for (const [index, length] of batch.lengths.entries()) {
+    const part = batch.bytes.subarray(at, at + length)
+    at += length
+    if (index % 2 === 1) continue
+    const ballot = decodeBallot(part)
+    assert(ballot.ok, 'the pool sends ballots')
+    ballots.push(ballot.value)
+  }
+  if (name === DEATHS.poison && ballots.some(({ signature }) => signature.challenge === POISON))
+    process.exit(1)
+  const election = parseElection(json)
+  assert(election.ok, 'the pool sends elections')
+  const faults = verifyBallots(election.value, ballots).map((verdict) => (verdict.ok ? null : verdict.error))
+  const verdicts: Verdicts = { number: batch.number, faults, accelerators: [], made: [] }
+  parentPort?.postMessage(verdicts)
+})

@@ -1,0 +1,124 @@
+/** A node's chain in memory that grows without agreement: certificates are made with the validators' keys. */
+
+import { toHex } from '../../../core/base/index.ts'
+import { ballotId, createUuid } from '../../../core/election/index.ts'
+import {
+  choiceElectionOf,
+  type ElectionDraft,
+  electionRecord,
+  encodeTransaction,
+  type Genesis,
+  genesisFile,
+  identified,
+  networkIdOf,
+  type Transaction,
+} from '../../../core/ledger/index.ts'
+import { type BoardArchive, createBallotArchive } from '../../../node/chain/ballot-archive.ts'
+import { Chain } from '../../../node/chain/chain.ts'
+import { type Meter, NO_METER } from '../../../node/meter.ts'
+import { Pool, type PoolOptions } from '../../../node/pool/pool.ts'
+import type { BallotVerifier } from '../../../node/verifier/verifier.ts'
+import { type ChainStore, openChainStore } from '../../../storage/index.ts'
+import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
+import { aCertificate } from '../ledger/forged-blocks.ts'
+import {
+  aBallot,
+  aDraft,
+  aGenesis,
+  aPreparation,
+  aRoll,
+  cast,
+  GENESIS_TIME,
+  seededRandom,
+} from '../ledger/ledger-builders.ts'
+import { memoryDatabase } from '../storage/memory-database.ts'
+import { createInlineVerifier } from './inline-verifier.ts'
+
+export interface NodeChain {
+  readonly genesis: Genesis
+  readonly networkId: Uint8Array
+  readonly clock: ManualClock
+  readonly store: ChainStore
+  readonly ballots: BoardArchive
+  readonly verifier: BallotVerifier
+  readonly chain: Chain
+  readonly pool: Pool
+  /** Adds a block with these transactions, at the clock's time or at a later one. */
+  extend(transactions: readonly Transaction[], time?: number): Promise<void>
+}
+
+export interface NodeChainOptions {
+  readonly pool?: PoolOptions
+  readonly maxJobs?: number
+  readonly meter?: Meter
+  readonly genesis?: Genesis
+  /** Use the id of another genesis file, for a made-up chain. */
+  readonly networkId?: Uint8Array
+  /** The validators that sign its blocks. Default: the first two. */
+  readonly signers?: readonly number[]
+}
+
+/** Creates an empty chain and its pool, by default in a network of two validators. */
+export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeChain> {
+  const { genesis = aGenesis(), signers = [0, 1] } = options
+  const networkId = options.networkId ?? networkIdOf(genesisFile(genesis))
+  const clock = createManualClock(GENESIS_TIME + 1000)
+  const store = await openChainStore(memoryDatabase(), networkId)
+  const ballots = createBallotArchive(store)
+  const { maxJobs } = options
+  const verifier = createInlineVerifier({ clock, ...(maxJobs === undefined ? {} : { maxJobs }) })
+  const chain = await Chain.open({ genesis, networkId }, { store, verifier, ballots, clock })
+  const pool = new Pool(options.pool ?? {}, { chain, verifier, clock, meter: options.meter ?? NO_METER })
+  chain.onCommit((committed) => pool.afterCommit(committed))
+  return {
+    genesis,
+    networkId,
+    clock,
+    store,
+    ballots,
+    verifier,
+    chain,
+    pool,
+    extend: async (transactions, time) => {
+      const at = time ?? Math.max(clock.now(), chain.state().head.time + 1)
+      if (at > clock.now()) await clock.advance(at - clock.now())
+      const { block } = await chain.build(transactions.map(identified), at)
+      const forBlock = { header: block.header, transactions: transactions.map(encodeTransaction) }
+      await chain.commit(block, aCertificate(networkId, forBlock, signers))
+    },
+  }
+}
+
+/** Brings an election with this many voters to `open` on the chain. Returns its draft. */
+export async function openElectionOn(on: NodeChain, voters: number): Promise<ElectionDraft> {
+  const [draft] = await openElectionsOn(on, [voters])
+  return draft!
+}
+
+/** Opens several elections with these numbers of voters. */
+export async function openElectionsOn(
+  on: NodeChain,
+  voters: readonly number[],
+): Promise<readonly ElectionDraft[]> {
+  const drafts = voters.map((_, i) => aDraft(i === 0 ? {} : { uuid: createUuid(seededRandom(`uuid ${i}`)) }))
+  for (const [i, draft] of drafts.entries()) {
+    const preparation = aPreparation(on.networkId, draft, aRoll(voters[i]!))
+    await on.extend([preparation.draft])
+    await on.extend([...preparation.keys, ...preparation.chunks, ...preparation.signatures])
+  }
+  await on.extend([], drafts[0]!.opensAt)
+  return drafts
+}
+
+/** Creates a ballot for an election on the chain. */
+export function ballotOn(
+  on: NodeChain,
+  uuid: string,
+  voter: number,
+  seed?: string,
+): { readonly transaction: Transaction; readonly bytes: Uint8Array; readonly id: string } {
+  const election = choiceElectionOf(electionRecord(on.chain.state(), uuid)!)!
+  const ballot = aBallot(election, voter, [[1, 0]], seed)
+  const transaction = cast(ballot)
+  return { transaction, bytes: encodeTransaction(transaction), id: toHex(ballotId(ballot)) }
+}

@@ -1,0 +1,24 @@
+/** Plays a proposer of an older release, whose pool takes transactions that today's pool refuses. */
+import { identified, type Transaction } from '../../../core/ledger/index.ts'
+import type { NodeNetwork } from './node-network.ts'
+
+/** Lets a node put a transaction into its next proposal, past its pool, and waits until all nodes have that block. */
+export async function throughOlderNode(
+  network: NodeNetwork,
+  index: number,
+  transaction: Transaction,
+): Promise<void> {
+  const { pool, chain } = network.running.get(index)!.node
+  const decoded = identified(transaction)
+  const { candidates } = pool
+  let height = Number.POSITIVE_INFINITY
+  pool.candidates = () => [decoded]
+  chain.onCommit((committed) => {
+    if (committed.block.transactions.some(({ id }) => id === decoded.id))
+      height = Math.min(height, committed.height)
+  })
+  const isEverywhere = (): boolean =>
+    [...network.running.keys()].every((one) => network.height(one) >= height)
+  await network.runUntil(isEverywhere, 30_000, `the ${transaction.kind} of an older node`)
+  pool.candidates = candidates
+}

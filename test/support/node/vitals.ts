@@ -1,0 +1,52 @@
+/** The vital signs of a healthy node, with the changes of a test. */
+import { quorum } from '../../../consensus/index.ts'
+import type { Presence, Vitals } from '../../../node/health/vitals.ts'
+import { LOW_DISK_BYTES } from '../../../node/limits.ts'
+
+/** What a test can change. `undefined` removes a measurement. */
+export type Ailments = { readonly [K in keyof Vitals]?: Vitals[K] | undefined } & {
+  /** Number of validators. This node is the first. */
+  readonly count?: number
+  /** Validators that were last heard 40 seconds ago. */
+  readonly silent?: readonly number[]
+}
+
+export function someVitals({ count = 4, silent = [], ...changes }: Ailments = {}): Vitals {
+  const validators = Array.from({ length: count }, (_, index) => aPresence(index, silent.includes(index)))
+  const vitals = {
+    isValidator: true,
+    isCatchingUp: false,
+    height: 100,
+    othersHeight: 100,
+    progressAgeMs: 900,
+    progressLimitMs: 9000,
+    peers: count - 1,
+    validators,
+    quorum: quorum(count),
+    verifying: 0,
+    clockOffsetMs: 0,
+    chainLeadMs: 0,
+    diskFreeBytes: 10 * LOW_DISK_BYTES,
+    diskBytes: 20 * LOW_DISK_BYTES,
+    eventLoopLagMs: 12,
+    ...changes,
+  }
+  return Object.fromEntries(
+    Object.entries(vitals).filter(([, value]) => value !== undefined),
+  ) as unknown as Vitals
+}
+
+/** Returns the presence of validator `index`, which is named `node-1`, `node-2`, ...; the first one is this node. */
+export function aPresence(index: number, isSilent = false): Presence {
+  const isSelf = index === 0
+  const silentMs = isSelf ? 0 : isSilent ? 40_000 : 300
+  return {
+    index,
+    name: `node-${index + 1}`,
+    isSelf,
+    ...(isSelf ? {} : { lastHeard: { height: 100, round: 0, kind: 'commit', agoMs: silentMs } }),
+    silentMs,
+    isSilent,
+    ...(isSelf || isSilent ? {} : { standsAt: 100 }),
+  }
+}

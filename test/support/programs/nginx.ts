@@ -1,0 +1,87 @@
+/**
+ * nginx, from Debian's package of this name, with the configurations that the manual shows. If it is missing, suites that need it are skipped and stderr says so. If
+ * PSEPHOS_REQUIRE_INTEROP=1 is set, as in CI, the suites fail instead.
+ */
+import { strict as assert } from 'node:assert'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
+import { freePorts } from '../../../apps/cli/ports.ts'
+import { ROOT } from '../source/source-files.ts'
+
+/** Debian installs it in a directory that is only on the path of root. */
+const PROGRAM = ['nginx', '/usr/sbin/nginx'].find((name) => spawnSync(name, ['-v']).status === 0)
+
+/** For `before(function () { requireNginx(this) })`. */
+export function requireNginx(context: Mocha.Context): void {
+  if (PROGRAM !== undefined) return
+  if (process.env.PSEPHOS_REQUIRE_INTEROP === '1')
+    throw new Error('nginx was not found, and PSEPHOS_REQUIRE_INTEROP=1 forbids skipping')
+  process.stderr.write(
+    "\n*** SKIPPED: nginx was not found (Debian's package nginx).\n*** The manual's configurations of it were NOT tried.\n\n",
+  )
+  context.skip()
+}
+
+/** Returns the server blocks for nginx on a page of the manual. */
+export function serverBlocks(page: string): readonly string[] {
+  const text = readFileSync(join(ROOT, 'docs', page), 'utf8')
+  return [...text.matchAll(/^ {4}server \{\n[\s\S]*?^ {4}\}$/gm)].map(([block]) => block)
+}
+
+export interface Nginx {
+  readonly address: string
+  /** Returns the text of all its logs. */
+  readonly written: () => string
+  stop(): Promise<void>
+}
+
+/** Runs nginx with a server block before a port of this machine, without TLS. Outside the block, it logs all it can. */
+export async function startNginx(directory: string, block: string, upstream: number): Promise<Nginx> {
+  const [port] = await freePorts(1)
+  const changes: readonly (readonly [RegExp, string])[] = [
+    [/listen 443 ssl.*;/, `listen 127.0.0.1:${port};`],
+    [/ssl_certificate .*;/, ''],
+    [/ssl_certificate_key .*;/, ''],
+    [/proxy_pass http:\/\/127\.0\.0\.1:\d+;/, `proxy_pass http://127.0.0.1:${upstream};`],
+  ]
+  const own = changes.reduce((text, [from, to]) => {
+    assert.match(text, from)
+    return text.replace(from, to)
+  }, block)
+  mkdirSync(directory)
+  const log = join(directory, 'error.log')
+  const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
+    (name) => `${name}_temp_path ${join(directory, name)};`,
+  )
+  const config = join(directory, 'nginx.conf')
+  writeFileSync(
+    config,
+    `daemon off; master_process off; pid ${join(directory, 'pid')}; error_log ${log} info; events {}
+http { access_log ${join(directory, 'access.log')}; ${temporary.join(' ')}
+${own}
+}`,
+  )
+  const child = spawn(PROGRAM!, ['-p', directory, '-e', log, '-c', config], { stdio: 'ignore' })
+  const address = `http://127.0.0.1:${port}/`
+  const written = (): string =>
+    readdirSync(directory)
+      .filter((name) => name.endsWith('.log'))
+      .map((name) => readFileSync(join(directory, name), 'utf8'))
+      .join('\n')
+  while ((await fetch(address).catch(() => undefined)) === undefined) {
+    assert.equal(child.exitCode, null, written())
+    await wait(20)
+  }
+  return {
+    address,
+    written,
+    stop: async () => {
+      const ended = once(child, 'exit')
+      child.kill()
+      await ended
+    },
+  }
+}

@@ -1,0 +1,28 @@
+/** Unpacks the databases of older releases in `test/fixtures`, and the other files of the releases. */
+import { execFileSync } from 'node:child_process'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { ROOT } from '../source/source-files.ts'
+import type { ReleaseName } from './released.ts'
+
+/** Unpacks the database of a schema version into a directory. Returns its path and its network's genesis file. */
+export async function anOldDatabase(
+  version: number,
+  directory: string,
+): Promise<{ readonly path: string; readonly genesisFile: Uint8Array }> {
+  const file = join(ROOT, 'test', 'fixtures', `schema-${version}.tar.gz`)
+  execFileSync('tar', ['-C', directory, '-xzf', file])
+  return {
+    path: join(directory, 'chain'),
+    genesisFile: new Uint8Array(await readFile(join(directory, 'genesis.json'))),
+  }
+}
+
+/**
+ * Unpacks what a release wrote in each of its formats, and returns the directory. `test/fixtures/make-105071f.ts` and
+ * `make-30508cf.ts` describe the contents.
+ */
+export function releasedFiles(directory: string, release: ReleaseName = '105071f'): string {
+  execFileSync('tar', ['-C', directory, '-xzf', join(ROOT, 'test', 'fixtures', `released-${release}.tar.gz`)])
+  return directory
+}

@@ -1,0 +1,110 @@
+/**
+ * Builds the releases with which this one must be compatible, from the repository's history and with the dependencies
+ * in their own lock files. A build is kept in `.cache`, which git ignores, and reused.
+ */
+import { execFileSync } from 'node:child_process'
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { ROOT } from '../source/source-files.ts'
+
+export type ReleaseName = '105071f' | '30508cf'
+
+interface Recipe {
+  readonly commit: string
+  /** The files and folders from which it is built. */
+  readonly parts: readonly string[]
+  /** Options of `npm ci`. Packages that they leave out come from this checkout, in a parent directory. */
+  readonly install: readonly string[]
+  readonly script: string
+}
+
+const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
+  '105071f': {
+    commit: '105071fdeabc4081a32d813dd3af2fccbc6f0be6',
+    parts: [
+      ...[
+        'base',
+        'crypto',
+        'election',
+        'ledger',
+        'consensus',
+        'storage',
+        'network',
+        'client',
+        'library',
+        'node',
+      ],
+      ...['scripts', 'package.json', 'package-lock.json', 'tsconfig.json'],
+    ],
+    install: ['--omit=dev'],
+    script: 'scripts/build-program.ts',
+  },
+  '30508cf': {
+    commit: '30508cf01e845464402f048199b69da67da7254c',
+    parts: ['.', ':!test', ':!bench'],
+    install: [],
+    script: 'scripts/build.ts',
+  },
+}
+
+/** Enough for a slow machine and a slow registry. */
+const LIMIT_MS = 300_000
+
+/** Returns the directory with the source and the build of a release. */
+export function releasedDirectory(name: ReleaseName): string {
+  return join(ROOT, '.cache', `released-${name}`)
+}
+
+/** Returns the path of a released `psephos`, and builds it if necessary. Undefined if the history is missing. */
+export function releasedProgram(name: ReleaseName): string | undefined {
+  const program = join(releasedDirectory(name), 'dist', 'program', 'main.js')
+  if (existsSync(program)) return program
+  if (!hasCommit(RECIPES[name].commit)) return undefined
+  build(RECIPES[name], releasedDirectory(name))
+  return program
+}
+
+/** For `before` hooks: returns the path of a released `psephos`. If there is none, skips the suite and says why. */
+export function requireReleased(context: Mocha.Context, name: ReleaseName): string {
+  context.timeout(2 * LIMIT_MS)
+  const program = releasedProgram(name)
+  if (program !== undefined) return program
+  process.stderr.write(
+    `\n*** SKIPPED: git has no commit ${name} here (no checkout, or a shallow one).\n` +
+      '*** Whether this release works with the released one was NOT tested.\n\n',
+  )
+  return context.skip()
+}
+
+function hasCommit(commit: string): boolean {
+  try {
+    execFileSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: ROOT, stdio: 'ignore' })
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** Builds in a temporary place and moves the result at the end, so that an interrupted build is never used. */
+function build({ commit, parts, install, script }: Recipe, directory: string): void {
+  const unfinished = `${directory}-${process.pid}`
+  mkdirSync(unfinished, { recursive: true })
+  try {
+    const run = (command: string, args: readonly string[], input?: Buffer): void =>
+      void execFileSync(command, args, { cwd: unfinished, timeout: LIMIT_MS, stdio: 'pipe', input })
+    run('tar', ['-x'], execFileSync('git', ['archive', commit, ...parts], { cwd: ROOT, maxBuffer: 2 ** 28 }))
+    if (lockedIn(unfinished) === lockedIn(ROOT))
+      symlinkSync(join(ROOT, 'node_modules'), join(unfinished, 'node_modules'))
+    else run('npm', ['ci', ...install, '--ignore-scripts', '--no-audit', '--no-fund', '--silent'])
+    run(process.execPath, ['--import', 'tsx/esm', script])
+    renameSync(unfinished, directory)
+  } finally {
+    rmSync(unfinished, { recursive: true, force: true })
+  }
+}
+
+/** The packages in the lock file of a checkout, without psephos itself. */
+function lockedIn(directory: string): string {
+  const { packages } = JSON.parse(readFileSync(join(directory, 'package-lock.json'), 'utf8'))
+  return JSON.stringify({ ...packages, '': undefined })
+}

@@ -1,0 +1,277 @@
+/**
+ * The rules of ARCHITECTURE.md that the source can show: which folder may import which, and what pure folders may not use. Each rule takes files and
+ * returns complaints, one line each, so that its own tests can pass invented files.
+ */
+import { builtinModules } from 'node:module'
+import { posix } from 'node:path'
+import { SOURCE_FOLDERS, type SourceFile, type SourceFolder } from './source-files.ts'
+import { lineAt } from './source-text.ts'
+
+const CORE: readonly SourceFolder[] = ['core/base', 'core/crypto', 'core/election', 'core/ledger']
+
+/** The folders that the node may import. Apps that run in Node.js may import them, too. */
+const BELOW_NODE: readonly SourceFolder[] = [...CORE, 'consensus', 'storage', 'network', 'client']
+
+/** The folders that each folder may import. */
+export const ALLOWED_IMPORTS: Readonly<Record<SourceFolder, readonly SourceFolder[]>> = {
+  'core/base': [],
+  'core/crypto': ['core/base'],
+  'core/election': ['core/base', 'core/crypto'],
+  'core/ledger': ['core/base', 'core/crypto', 'core/election'],
+  consensus: ['core/base', 'core/crypto'],
+  storage: ['core/base'],
+  network: ['core/base', 'core/crypto'],
+  client: [...CORE, 'consensus', 'storage', 'network'],
+  node: BELOW_NODE,
+  'apps/pages': [...CORE, 'storage', 'network', 'client'],
+  'apps/office': [...BELOW_NODE, 'node'],
+  'apps/enrolment': [...BELOW_NODE, 'node', 'apps/office'],
+  'apps/desk': [...BELOW_NODE, 'node', 'apps/pages', 'apps/office', 'apps/enrolment'],
+  'apps/cli': [...BELOW_NODE, 'node', 'apps/office', 'apps/enrolment', 'apps/desk'],
+}
+
+/** Folders whose single files an app may import, so that a command loads no more than it needs. */
+const OPEN_FOLDERS: readonly SourceFolder[] = ['node', 'apps/office', 'apps/enrolment']
+
+/** Folders whose functions depend only on their arguments, so that every validator computes the same. */
+export const PURE_FOLDERS: readonly SourceFolder[] = [...CORE, 'consensus']
+
+/** Folders that also run in a browser. */
+const PORTABLE_FOLDERS: readonly SourceFolder[] = [...PURE_FOLDERS, 'client', 'apps/pages']
+
+/** The file with a folder's exports for web pages only. Only the client's entry for web pages and the pages themselves import it. */
+const BROWSER_ENTRY = 'browser.ts'
+const FOR_PAGES = 'client/pages.ts'
+/** An entry with code of its own: pages read their settings with it before they load the client. */
+const SITE = 'client/site.ts'
+
+/** JavaScript's names for time, randomness and the outside world. */
+const IMPURE_NAMES: readonly string[] = [
+  'Date',
+  'performance',
+  'setTimeout',
+  'setInterval',
+  'setImmediate',
+  'queueMicrotask',
+  'fetch',
+  'WebSocket',
+  'localStorage',
+  'console',
+  'crypto',
+  'globalThis',
+]
+
+/** Files of pure folders that may use such a name. The head of each file gives the reason. */
+const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
+  'core/base/bytes.ts': ['Buffer'],
+  'core/base/sha256.ts': ['process', 'Buffer'],
+  'core/base/ssz/lists.ts': ['Buffer', 'globalThis'],
+  'core/crypto/kernel/relaxed-vectors.ts': ['process'],
+  'core/crypto/kernel/wide-kernel.ts': ['process'],
+  'core/crypto/openssl.ts': ['process', 'Buffer'],
+}
+
+/**
+ * Additional entries of folders, next to their `index.ts`. Each loads only a part of the folder, for processes that start often or threads that start
+ * late, or has what pages should not load.
+ */
+export const SECOND_DOORS: readonly string[] = [
+  'client/counting/index.ts',
+  'client/custody/index.ts',
+  SITE,
+  'core/base/ssz/index.ts',
+  'core/crypto/ccm/index.ts',
+  'core/election/any/index.ts',
+  'core/election/audit/index.ts',
+  'core/election/counting/index.ts',
+  'network/multiaddrs.ts',
+  'network/questions.ts',
+]
+
+/** Names that exist in Node.js but not in a browser. */
+const NODE_NAMES: readonly string[] = ['process', 'Buffer', 'require', '__dirname', '__filename']
+
+/** One import or re-export. */
+export interface Import {
+  readonly specifier: string
+  readonly line: number
+}
+
+/** Returns all imports of a file: static, dynamic and re-exporting. */
+export function importsOf(file: SourceFile): readonly Import[] {
+  const found: Import[] = []
+  for (const match of file.code.matchAll(IMPORT)) {
+    // `code` contains the quotes, but only `text` contains what is between them.
+    const start = match.index + match[0].length
+    const end = file.text.indexOf(file.text.charAt(start - 1), start)
+    found.push({
+      specifier: file.text.slice(start, end),
+      line: lineAt(file.text, match.index),
+    })
+  }
+  return found
+}
+
+const IMPORT = /\b(?:import|export)\b(?:[\w\s{},*$]*\bfrom)?\s*\(?\s*['"]/g
+
+/** Finds imports between folders that the table does not allow, or that bypass the other folder's `index.ts`. */
+export function checkFolders(files: readonly SourceFile[]): readonly string[] {
+  return files.flatMap((file) => {
+    const own = folderOf(file.path)
+    return importsOf(file).flatMap(({ specifier, line }) => {
+      const target = resolveImport(file.path, specifier)
+      if (target === undefined) return []
+      const folder = folderOf(target)
+      const place = `${file.path}:${line}`
+      if (folder === own) return []
+      if (own === undefined || folder === undefined)
+        return [`${place}: imports ${target}, outside the product`]
+      if (!ALLOWED_IMPORTS[own].includes(folder)) return [`${place}: ${own} may not import ${folder}`]
+      if (target === `${folder}/index.ts` || SECOND_DOORS.includes(target)) return []
+      if (OPEN_FOLDERS.includes(folder)) return []
+      if (target === `${folder}/${BROWSER_ENTRY}` && (file.path === FOR_PAGES || own === 'apps/pages'))
+        return []
+      if (target === FOR_PAGES && own === 'apps/pages') return []
+      return [`${place}: imports ${target} past ${folder}/index.ts`]
+    })
+  })
+}
+
+/** Finds Node.js modules and impure names in folders that may not use them. */
+export function checkPurity(files: readonly SourceFile[]): readonly string[] {
+  return files.flatMap((file) => {
+    const folder = folderOf(file.path)
+    if (folder === undefined || !PORTABLE_FOLDERS.includes(folder)) return []
+    const isPure = PURE_FOLDERS.includes(folder)
+    const modules = importsOf(file)
+      .filter(({ specifier }) => specifier.startsWith('node:') || builtinModules.includes(specifier))
+      .map(({ specifier, line }) => `${file.path}:${line}: ${folder} may not import ${specifier}`)
+    const names = (isPure ? [...IMPURE_NAMES, ...NODE_NAMES] : NODE_NAMES).filter(
+      (name) => !EXCEPTIONS[file.path]?.includes(name),
+    )
+    return [...modules, ...usesOf(file, names), ...(isPure ? usesOfChance(file) : [])]
+  })
+}
+
+/** Finds types that @chainsafe/ssz can create only in Node.js. Web pages need those of `core/base/ssz/lists.ts`. */
+export function checkListTypes(files: readonly SourceFile[]): readonly string[] {
+  return files
+    .filter(
+      ({ path }) =>
+        path !== 'core/base/ssz/lists.ts' &&
+        !['node', 'office', 'enrolment', 'desk', 'cli'].includes(folderOf(path) ?? ''),
+    )
+    .flatMap((file) =>
+      [...file.text.matchAll(/import \{([^}]*)\} from '@chainsafe\/ssz'/g)].flatMap((match) =>
+        (match[1] ?? '')
+          .split(',')
+          .map((name) => name.trim())
+          .filter((name) => /^(?:Byte|Bit|)List\w*Type$|^OptionalType$/.test(name))
+          .map(
+            (name) =>
+              `${file.path}:${lineAt(file.text, match.index)}: ${name} comes from core/base/ssz/index.ts`,
+          ),
+      ),
+    )
+}
+
+function usesOf(file: SourceFile, names: readonly string[]): string[] {
+  // Excludes properties (`.process`), keys and parameter names before their type (`process:`), and parts of longer names.
+  const pattern = new RegExp(`(?<![.\\w$#])(?:${names.join('|')})(?![\\w$]|\\??:)`, 'g')
+  return [...file.code.matchAll(pattern)].map(
+    (match) => `${file.path}:${lineAt(file.text, match.index)}: ${match[0]} is out of reach here`,
+  )
+}
+
+function usesOfChance(file: SourceFile): string[] {
+  return [...file.code.matchAll(/\bMath\s*\.\s*random\b/g)].map(
+    (match) => `${file.path}:${lineAt(file.text, match.index)}: randomness is an argument`,
+  )
+}
+
+/** Finds folders without an `index.ts`, and statements other than re-exports in this file or in a folder's browser entry. */
+export function checkIndexes(
+  files: readonly SourceFile[],
+  folders: readonly SourceFolder[],
+): readonly string[] {
+  return folders.flatMap((folder) => {
+    const index = files.filter(({ path }) => path === `${folder}/index.ts`)
+    if (index.length === 0) return [`${folder}/: has no index.ts`]
+    const others = files.filter(
+      ({ path }) =>
+        path === `${folder}/${BROWSER_ENTRY}` ||
+        (SECOND_DOORS.includes(path) && folderOf(path) === folder && path !== SITE),
+    )
+    return [...index, ...others].flatMap(({ path, code }) => {
+      const rest = code.replace(REEXPORT, (found) => found.replace(/[^\n]/g, ' '))
+      const at = rest.search(/\S/)
+      return at === -1 ? [] : [`${path}:${lineAt(rest, at)}: something else than a re-export`]
+    })
+  })
+}
+
+const REEXPORT = /\bexport\s+(?:type\s+)?(?:\*(?:\s+as\s+\w+)?|\{[\w\s,]*\})\s*from\s*(['"])\s*\1;?/g
+
+/** Finds files that import each other in a circle. Imports of types count too. */
+export function checkCircles(files: readonly SourceFile[]): readonly string[] {
+  const graph = new Map(
+    files.map((file) => [
+      file.path,
+      importsOf(file)
+        .map(({ specifier }) => resolveImport(file.path, specifier))
+        .filter((target) => target !== undefined),
+    ]),
+  )
+  const complaints: string[] = []
+  const done = new Set<string>()
+  const visit = (path: string, trail: readonly string[]): void => {
+    const start = trail.indexOf(path)
+    if (start !== -1) complaints.push([...trail.slice(start), path].join(' -> '))
+    if (start !== -1 || done.has(path)) return
+    for (const target of graph.get(path) ?? []) visit(target, [...trail, path])
+    done.add(path)
+  }
+  for (const path of graph.keys()) visit(path, [])
+  return complaints
+}
+
+/** Finds files that no chain of imports reaches from an `index.ts` or from the start of a process. */
+export function checkUnused(files: readonly SourceFile[], entries: readonly string[]): readonly string[] {
+  const byPath = new Map(files.map((file) => [file.path, file]))
+  const reached = new Set<string>()
+  const waiting = [...byPath.keys()].filter((path) => path.endsWith('/index.ts') || entries.includes(path))
+  for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
+    const file = byPath.get(path)
+    if (file === undefined || reached.has(path)) continue
+    reached.add(path)
+    for (const { specifier } of importsOf(file)) waiting.push(resolveImport(path, specifier) ?? '')
+  }
+  return [...byPath.keys()].filter((path) => !reached.has(path)).map((path) => `${path}: nothing imports it`)
+}
+
+/** Finds packages that are imported but not declared, and packages that are declared but not imported. */
+export function checkPackages(files: readonly SourceFile[], declared: readonly string[]): readonly string[] {
+  const used = new Map<string, string>()
+  for (const file of files) {
+    for (const { specifier, line } of importsOf(file)) {
+      if (specifier.startsWith('.') || specifier.startsWith('node:')) continue
+      const parts = specifier.split('/')
+      const name = specifier.startsWith('@') ? parts.slice(0, 2).join('/') : parts[0]!
+      if (!used.has(name)) used.set(name, `${file.path}:${line}`)
+    }
+  }
+  const undeclared = [...used].filter(([name]) => !declared.includes(name))
+  return [
+    ...undeclared.map(([name, place]) => `${place}: ${name} is not among the dependencies`),
+    ...declared.filter((name) => !used.has(name)).map((name) => `package.json: nothing imports ${name}`),
+  ]
+}
+
+/** Returns the path of an imported file; undefined for a package. */
+function resolveImport(from: string, specifier: string): string | undefined {
+  return specifier.startsWith('.') ? posix.join(posix.dirname(from), specifier) : undefined
+}
+
+function folderOf(path: string): SourceFolder | undefined {
+  return SOURCE_FOLDERS.find((folder) => path.startsWith(`${folder}/`))
+}

@@ -1,0 +1,113 @@
+/**
+ * A disk that loses power at a chosen moment. Between any two operations everything can stop, and unsynced records of the journal are lost. It also
+ * checks "persist, then speak": nothing may be signed while records are unsynced.
+ */
+import type { Journal } from '../../../storage/index.ts'
+import type { Disk } from '../node/node-network.ts'
+
+export interface CrashingDisk {
+  /** The disk of the running node. It no longer responds after the power cut. */
+  readonly disk: Disk
+  /** Whether the power was cut. */
+  isDead(): boolean
+  /** Cuts the power now, unless it was already cut. */
+  cut(): void
+  /** Marks an operation outside the disk, such as sending, as a moment at which the power can be cut. After a cut, the promise never resolves. */
+  moment(): Promise<void>
+  /** Signatures that were requested while records were not durable yet. */
+  readonly spokeTooEarly: readonly string[]
+  /** Number of moments so far. */
+  moments(): number
+}
+
+/** A journal that can lose unsynced records. */
+export interface VolatileJournal extends Journal {
+  pending(): number
+  cutPower(): void
+}
+
+export function aVolatileJournal(): VolatileJournal {
+  let durable: { readonly height: number; readonly records: readonly Uint8Array[] } = {
+    height: 0,
+    records: [],
+  }
+  let pending: Uint8Array[] = []
+  return {
+    height: () => durable.height,
+    records: () => [...durable.records, ...pending],
+    append: async (record) => {
+      pending.push(record.slice())
+    },
+    sync: async () => {
+      durable = { height: durable.height, records: [...durable.records, ...pending] }
+      pending = []
+    },
+    reset: async (height) => {
+      durable = { height, records: [] }
+      pending = []
+    },
+    close: async () => {},
+    pending: () => pending.length,
+    cutPower: () => {
+      pending = []
+    },
+  }
+}
+
+/**
+ * Creates a disk that loses power at the moment with this number, before or after one operation. With
+ * Infinity, it never does.
+ */
+export function aCrashingDisk(below: Disk, journal: VolatileJournal, at: number): CrashingDisk {
+  const spokeTooEarly: string[] = []
+  let moments = 0
+  let isDead = false
+  const cut = (): void => {
+    if (isDead) return
+    isDead = true
+    journal.cutPower()
+  }
+  const moment = async (): Promise<void> => {
+    if (!isDead && moments++ === at) cut()
+    if (isDead) await new Promise<never>(() => {})
+  }
+  const guarded = async <T>(work: () => Promise<T>): Promise<T> => {
+    await moment()
+    const result = await work()
+    await moment()
+    return result
+  }
+  return {
+    isDead: () => isDead,
+    cut,
+    moment,
+    spokeTooEarly,
+    moments: () => moments,
+    disk: {
+      database: {
+        get: (key) => below.database.get(key),
+        entries: (range) => below.database.entries(range),
+        write: (batch) => guarded(() => below.database.write(batch)),
+        close: async () => {},
+      },
+      journal: {
+        height: () => journal.height(),
+        records: () => journal.records(),
+        append: (record) => guarded(() => journal.append(record)),
+        sync: () => guarded(() => journal.sync()),
+        reset: (height) => guarded(() => journal.reset(height)),
+        close: async () => {},
+      },
+      lastSigned: {
+        sign: (slot, bytes, sign) => {
+          if (journal.pending() > 0)
+            spokeTooEarly.push(`${JSON.stringify(slot)} over ${journal.pending()} records`)
+          return guarded(() => below.lastSigned.sign(slot, bytes, sign))
+        },
+        last: () => below.lastSigned.last(),
+        mayHaveSigned: (slot, bytes) => below.lastSigned.mayHaveSigned(slot, bytes),
+        close: async () => {},
+      },
+    },
+  }
+}

@@ -1,6 +1,6 @@
 /** What a command gets from the process that runs it. */
 import type { AuditThreads } from '../office/audit/audit-threads.ts'
-import type { Desk } from '../office/prompter.ts'
+import type { Prompter } from '../office/prompter.ts'
 import type { Screen } from './operating/screen.ts'
 import type { Output } from './output.ts'
 
@@ -9,7 +9,7 @@ export interface Terminal {
   ask(question: string, typing: 'shown' | 'hidden', signal?: AbortSignal): Promise<string>
 }
 
-export interface Surroundings extends Pick<Desk, 'signal'> {
+export interface Surroundings extends Pick<Prompter, 'signal'> {
   /** Standard input. A command reads it only if an option says so. */
   readonly stdin: AsyncIterable<Uint8Array | string>
   /** Undefined if there is no person to ask. */
@@ -27,7 +27,7 @@ export interface Surroundings extends Pick<Desk, 'signal'> {
   readonly self: readonly string[]
 }
 
-export interface Context extends Surroundings, Output, Desk {}
+export interface Context extends Surroundings, Output, Prompter {}
 
 /** The options that answer a command's questions beforehand. */
 export interface Answers {

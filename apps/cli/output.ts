@@ -3,7 +3,7 @@
  * characters are removed from all text, so that a name or a peer cannot control the terminal.
  */
 import { assert } from '../../core/base/index.ts'
-import type { Desk } from '../office/prompter.ts'
+import type { Prompter } from '../office/prompter.ts'
 import { printable, toJson } from '../office/text.ts'
 
 /** Where text goes: a stream of the process, or a test's. */
@@ -11,7 +11,7 @@ export interface Sink {
   write(text: string): unknown
 }
 
-export interface Output extends Pick<Desk, 'progress' | 'warn'> {
+export interface Output extends Pick<Prompter, 'progress' | 'warn'> {
   readonly isJson: boolean
   /** Prints lines for people; prints nothing with `--json`. */
   say(...lines: readonly string[]): void

@@ -2,7 +2,7 @@
 import type { Html } from '../office/html.ts'
 import type { DeskFolder } from './folder/folder.ts'
 import type { Form } from './forms.ts'
-import type { Town } from './network/network-cache.ts'
+import type { NetworkCache } from './network/network-cache.ts'
 import type { Texts } from './texts/en.ts'
 import type { Work } from './work.ts'
 
@@ -11,7 +11,7 @@ export interface Visit {
   readonly texts: Texts
   readonly folder: DeskFolder
   /** The network of this desk; undefined until the clerk has chosen it. */
-  readonly town: Town | undefined
+  readonly town: NetworkCache | undefined
   readonly work: Work
   /** The address of all pages, such as `http://127.0.0.1:4711/Xm3q/`. */
   readonly address: string

@@ -14,13 +14,13 @@ import { html } from '../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { isAsset, readAsset } from './assets.ts'
 import { DeskFolder } from './folder/folder.ts'
-import { enter, leave } from './folder/instance-lock.ts'
+import { releaseLock, takeLock } from './folder/instance-lock.ts'
 import { readForm } from './forms.ts'
 import { documentOf, type Surroundings } from './frame/document.ts'
 import { heldOffices } from './keys/offices.ts'
 import { languageOf, textsFor } from './languages.ts'
 import { FORM_BYTES_MAX } from './limits.ts'
-import { Town } from './network/network-cache.ts'
+import { NetworkCache } from './network/network-cache.ts'
 import type { Answer, Page, Screen, Visit } from './page.ts'
 import { PAGES } from './pages.ts'
 import { problemHtml, problemText } from './problem.ts'
@@ -104,7 +104,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const address = server.server.address()
   host = `127.0.0.1:${typeof address === 'object' ? address?.port : port}`
   const own = `http://${host}/?key=${session.secret}`
-  const url = await enter(folder.path, own, await textsOf(folder)).catch(async (error: unknown) => {
+  const url = await takeLock(folder.path, own, await textsOf(folder)).catch(async (error: unknown) => {
     await server.close()
     throw error
   })
@@ -116,7 +116,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     await server.close()
     await towns.stop()
     // If the page stays, the next desk replaces it.
-    await leave(folder.path, own).catch(() => {})
+    await releaseLock(folder.path, own).catch(() => {})
   }
   return { ...{ url, isOther, closed, stop }, folder: folder.path }
 }
@@ -183,17 +183,17 @@ async function notice(reply: FastifyReply, texts: Texts, title: string, story: s
 
 /** The network of the folder, connected once. */
 interface Towns {
-  readonly current: () => Promise<Town | undefined>
+  readonly current: () => Promise<NetworkCache | undefined>
   readonly stop: () => Promise<void>
 }
 
 function townsOf(folder: DeskFolder): Towns {
-  let town: Town | undefined
+  let town: NetworkCache | undefined
   return {
     current: async () => {
       const trust = town === undefined ? await folder.trust() : undefined
       if (trust !== undefined)
-        town ??= new Town(trust, folder.genesisPath, (await folder.settings.read()).peers)
+        town ??= new NetworkCache(trust, folder.genesisPath, (await folder.settings.read()).peers)
       return town
     },
     stop: async () => town?.stop(),

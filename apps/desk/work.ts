@@ -1,7 +1,7 @@
 /** Work that takes longer than a page should: it goes on while pages show that it does. What it has done is in files and on the chain, so it can be repeated after an interruption. */
 import { setTimeout as wait } from 'node:timers/promises'
 import { normalisePassphrase } from '../../node/keys/keystore.ts'
-import type { Desk } from '../office/prompter.ts'
+import type { Prompter } from '../office/prompter.ts'
 import { QUICK_WORK_MS } from './limits.ts'
 
 /** How the work at a page stands. */
@@ -22,18 +22,18 @@ export class Work {
   readonly #stop = new AbortController()
 
   /** Begins the work of the page at `place`, unless it is running already, and waits for a moment whether it ends. */
-  async begin(place: string, run: (desk: Desk) => Promise<unknown>, passphrase = ''): Promise<void> {
+  async begin(place: string, run: (prompter: Prompter) => Promise<unknown>, passphrase = ''): Promise<void> {
     if (this.at(place)?.state === 'running') return
     const warnings: string[] = []
     const set = (standing: Omit<Standing, 'since' | 'warnings'>): void => {
       this.#standings.set(place, { ...standing, since: Date.now(), warnings })
     }
     set({ state: 'running' })
-    const desk: Desk = {
+    const prompter: Prompter = {
       ...this.#desk(passphrase, warnings),
       progress: (_, share) => set({ state: 'running', ...(share !== undefined && { share }) }),
     }
-    const running = run(desk).then(
+    const running = run(prompter).then(
       () => set({ state: 'done' }),
       (error: unknown) => set({ state: 'failed', error }),
     )
@@ -58,12 +58,12 @@ export class Work {
   }
 
   /** The clerk at a page that needs no passphrase, for quick work. */
-  get person(): Desk {
+  get person(): Prompter {
     return this.#desk('', [])
   }
 
   /** What was asked at a terminal is answered: the page has shown everything, and its form had the passphrase. */
-  #desk(passphrase: string, warnings: string[]): Desk {
+  #desk(passphrase: string, warnings: string[]): Prompter {
     return {
       progress: () => {},
       warn: (line) => void warnings.push(line),

@@ -16,7 +16,7 @@ import {
 } from '../../client/index.ts'
 import { Budget, RecentMap, toHex } from '../../core/base/index.ts'
 import { sign } from '../../core/crypto/index.ts'
-import { Line } from '../../node/web/index.ts'
+import { RequestQueue } from '../../node/web/index.ts'
 import { type Book, type Entered, entryId } from './book.ts'
 import { type EntryCheck, type Identified, readEntry } from './entry.ts'
 import { RefusedEntry } from './error.ts'
@@ -32,7 +32,7 @@ import {
   RETURN_LENGTH_MAX,
   WAITING_MAX,
 } from './limits.ts'
-import type { Passages } from './log-in-state.ts'
+import type { LogInStates } from './log-in-state.ts'
 import { type Provider, ProviderError } from './provider.ts'
 import { References } from './references.ts'
 
@@ -58,7 +58,7 @@ export interface DeskParts {
   readonly book: Book
   readonly keys: KeyWatch
   readonly provider: Provider
-  readonly passages: Passages
+  readonly passages: LogInStates
   readonly now: () => number
   /** Whether people are told of their entries by this desk, and what to do when there is a new one. */
   readonly onEntry?: (id: string) => void
@@ -262,8 +262,8 @@ export class EnrolmentDesk {
 }
 
 /** One host may have all places, as a proxy does. When they are taken, hosts get the free ones in turn. */
-function lineOf(places: number): Line {
-  return new Line({ atOnce: places, atOncePerHost: places, waiting: places, waitingPerHost: places })
+function lineOf(places: number): RequestQueue {
+  return new RequestQueue({ atOnce: places, atOncePerHost: places, waiting: places, waitingPerHost: places })
 }
 
 function publicPart({ privateKey: _, ...key }: DeskSigner): DeskKey {

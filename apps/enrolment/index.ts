@@ -1,2 +1,7 @@
 /** The enrolment desk: a registrar's service at which voters log in to get onto a roll. */
-export { type DeskDependencies, type DeskOptions, type RunningDesk, startDesk } from './start.ts'
+export {
+  type EnrolmentDependencies,
+  type EnrolmentOptions,
+  type RunningEnrolmentServer,
+  startEnrolmentServer,
+} from './start.ts'

@@ -18,7 +18,7 @@ import { OfficeError, orFail, usageError } from '../office/error.ts'
 import { requireFree, writeNewFile } from '../office/files.ts'
 import { nameOf } from '../office/names.ts'
 import { type OfficeOptions, withOffice } from '../office/offices.ts'
-import type { Desk } from '../office/prompter.ts'
+import type { Prompter } from '../office/prompter.ts'
 import { readTime } from '../office/reading/times.ts'
 import type { DeskSigner } from './desk.ts'
 
@@ -45,12 +45,12 @@ export interface DeskKeyOptions extends OfficeOptions {
 export async function createDeskKey(
   election: string,
   { out, until: text, ...options }: DeskKeyOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<{ readonly registrar: string; readonly until: number; readonly electionName: string }> {
   await requireFree(out)
   const wanted = text === undefined ? undefined : readTime(text, Date.now(), undefined)
   if (wanted?.ok === false) throw usageError(`--until: ${wanted.error.detail}`)
-  return withOffice('registrar', options, desk, async ({ client, trust }, pen, genesis) => {
+  return withOffice('registrar', options, prompter, async ({ client, trust }, pen, genesis) => {
     const { draft } = orFail(await client.election(election)).record
     const registrar = toHex(pen.publicKey)
     if (!draft.registrars.some((key) => toHex(key) === registrar))

@@ -10,7 +10,7 @@ import { MAX_MIXED } from '../../core/ledger/index.ts'
 import { exists } from '../../node/home/home.ts'
 import { OfficeError, usageError } from '../office/error.ts'
 import { registerIn } from '../office/mail/recipients.ts'
-import type { Desk } from '../office/prompter.ts'
+import type { Prompter } from '../office/prompter.ts'
 import { finderOf, labelOf } from '../office/voters/compare.ts'
 import { Directory } from '../office/voters/directory.ts'
 import { readRegisterFile } from '../office/voters/register.ts'
@@ -39,7 +39,7 @@ export async function readLetters(
   rolls: ReadonlyMap<string, readonly Enrollee[]>,
   people: People,
   exchanges: ReadonlyMap<string, Exchange>,
-  desk?: Pick<Desk, 'warn'>,
+  prompter?: Pick<Prompter, 'warn'>,
 ): Promise<readonly LetterRoll[]> {
   const known = new Directory<Listed>(people.all)
   const find = finderOf(people.all, known)
@@ -47,7 +47,7 @@ export async function readLetters(
   const holdersIn = async (election: string, register: string): Promise<readonly Enrollee[]> => {
     const read = await readRegisterFile(election, register)
     const sealed = read.proven()
-    if (sealed === undefined) desk?.warn(unprovenText(register))
+    if (sealed === undefined) prompter?.warn(unprovenText(register))
     else if (sealed.uuid !== election)
       throw new OfficeError(
         'letters-invalid',

@@ -6,7 +6,7 @@ import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:
 import { fromJson } from '../../core/base/index.ts'
 import { LOG_IN_MS } from './limits.ts'
 
-export interface Passage {
+export interface LogInState {
   readonly nonce: string
   /** Where the browser goes afterwards. */
   readonly returnTo: string
@@ -15,7 +15,7 @@ export interface Passage {
 }
 
 /** A passage as the provider gets it. */
-export interface SealedPassage {
+export interface SealedLogInState {
   readonly state: string
   /** The secret of PKCE, which only the desk can compute from the state. */
   readonly verifier: string
@@ -24,7 +24,7 @@ export interface SealedPassage {
 const IV_BYTES = 12
 const TAG_BYTES = 16
 
-export class Passages {
+export class LogInStates {
   readonly #key: Buffer
   readonly #pkce: Buffer
   readonly #now: () => number
@@ -38,7 +38,7 @@ export class Passages {
     this.#now = now
   }
 
-  seal({ nonce, returnTo, isByReference = false }: Passage): SealedPassage {
+  seal({ nonce, returnTo, isByReference = false }: LogInState): SealedLogInState {
     const iv = randomBytes(IV_BYTES)
     const cipher = createCipheriv('aes-256-gcm', this.#key, iv)
     const sealed = cipher.update(JSON.stringify([this.#now(), nonce, returnTo, isByReference]))
@@ -47,7 +47,7 @@ export class Passages {
   }
 
   /** Undefined if this desk did not make the state, or if it is too old. */
-  open(state: string): (Passage & SealedPassage) | undefined {
+  open(state: string): (LogInState & SealedLogInState) | undefined {
     const bytes = Buffer.from(state, 'base64url')
     if (bytes.length <= IV_BYTES + TAG_BYTES) return undefined
     try {

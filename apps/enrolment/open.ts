@@ -11,7 +11,7 @@ import { makePrivateDirectory, readBytesAs } from '../office/files.ts'
 import { readVoterList, type VoterList } from '../office/index.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { type Connection, genesisPeers, readTrust, withClient } from '../office/network.ts'
-import type { Desk } from '../office/prompter.ts'
+import type { Prompter } from '../office/prompter.ts'
 import type { CasterOptions } from './caster.ts'
 import type { DeskSigner } from './desk.ts'
 import { type ElectionFacts, keptFacts, readFacts, saveFacts } from './facts.ts'
@@ -19,7 +19,7 @@ import { missing, readDeskKey } from './key.ts'
 import { FACTS_PAUSE_MS } from './limits.ts'
 import { missingColumn } from './people.ts'
 import type { EnrolmentSettings } from './settings.ts'
-import { type DeskOptions, type RunningDesk, startDesk } from './start.ts'
+import { type EnrolmentOptions, type RunningEnrolmentServer, startEnrolmentServer } from './start.ts'
 
 /** Everything that the settings name, read and checked. */
 export interface DeskFiles {
@@ -103,25 +103,29 @@ async function readSecret(path: string | undefined): Promise<string | undefined>
 /** Opens the desk. It waits until the trustees have made the keys of the exchanges, because devices need them, too. */
 export async function openDesk(
   settings: EnrolmentSettings,
-  desk: Pick<Desk, 'signal'>,
+  prompter: Pick<Prompter, 'signal'>,
   logger: Logger,
-): Promise<RunningDesk> {
+): Promise<RunningEnrolmentServer> {
   const files = await readDeskFiles(settings)
   await makePrivateDirectory(settings.data)
-  const facts = await factsFor(settings, files, desk, logger)
+  const facts = await factsFor(settings, files, prompter, logger)
   const registrar = registrarOf(facts, files.key)
-  const options: DeskOptions = { ...files, ...facts, settings, registrar }
+  const options: EnrolmentOptions = { ...files, ...facts, settings, registrar }
   const database = await openLevelDatabase(join(settings.data, 'entries'))
   const withNetwork: CasterOptions['withNetwork'] = (use) =>
-    askNetwork(settings, files, desk, ({ client }) => use(client))
-  return startDesk(options, { database, logger, casting: { withNetwork, directory: settings.data } })
+    askNetwork(settings, files, prompter, ({ client }) => use(client))
+  return startEnrolmentServer(options, {
+    database,
+    logger,
+    casting: { withNetwork, directory: settings.data },
+  })
 }
 
 /** Connects to the nodes that the settings name. */
 export function askNetwork<T>(
   { peers }: Pick<EnrolmentSettings, 'peers'>,
   { trust }: Pick<DeskFiles, 'trust'>,
-  { signal }: Pick<Desk, 'signal'>,
+  { signal }: Pick<Prompter, 'signal'>,
   use: (connection: Connection) => Promise<T>,
 ): Promise<T> {
   return withClient(trust, peers ?? genesisPeers(trust.genesis), { signal, warn: () => {} }, use)
@@ -139,12 +143,12 @@ export function registrarOf({ registrars }: ElectionFacts, key: DeskSigner): str
 async function factsFor(
   settings: EnrolmentSettings,
   files: DeskFiles,
-  desk: Pick<Desk, 'signal'>,
+  prompter: Pick<Prompter, 'signal'>,
   logger: Logger,
 ): Promise<ElectionFacts> {
   const { data, election } = settings
   const ask = (): Promise<ElectionFacts | undefined> =>
-    askNetwork(settings, files, desk, ({ client }) => readFacts(client, election))
+    askNetwork(settings, files, prompter, ({ client }) => readFacts(client, election))
   const kept = await keptFacts(data, election)
   for (let isTold = false; ; isTold = true) {
     const facts = await ask().catch((error: unknown) => {
@@ -157,6 +161,6 @@ async function factsFor(
       return facts
     }
     if (!isTold) logger.info('waiting for the trustees, who are still making the keys of the exchange')
-    await wait(FACTS_PAUSE_MS, undefined, { signal: desk.signal() }).catch(interrupted)
+    await wait(FACTS_PAUSE_MS, undefined, { signal: prompter.signal() }).catch(interrupted)
   }
 }

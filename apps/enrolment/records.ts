@@ -10,7 +10,7 @@ import { copyLevelDatabase, openLevelDatabase, StorageError } from '../../storag
 import { OfficeError } from '../office/error.ts'
 import { requireFree } from '../office/files.ts'
 import { readTrust } from '../office/network.ts'
-import type { Desk } from '../office/prompter.ts'
+import type { Prompter } from '../office/prompter.ts'
 import { writeTable } from '../office/spreadsheet.ts'
 import { Book } from './book.ts'
 import { type CastStates, readCastStates } from './caster.ts'
@@ -117,7 +117,7 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
 /** Deletes all entries of a desk, which must be stopped. Returns false if the person does not agree. */
 export async function forgetEntries(
   { data }: EnrolmentSettings,
-  desk: Pick<Desk, 'agrees'>,
+  prompter: Pick<Prompter, 'agrees'>,
 ): Promise<boolean> {
   const entries = join(data, 'entries')
   if (!(await stat(entries).catch(() => undefined))?.isDirectory()) throw noDesk(data)
@@ -126,7 +126,7 @@ export async function forgetEntries(
     throw new OfficeError('desk-running', 'the desk is running; stop it first')
   })
   await database.close()
-  const isWanted = await desk.agrees(
+  const isWanted = await prompter.agrees(
     `This deletes all entries in ${data}: who enrolled, with which ticket, and the log-ins that prove it. It cannot be undone. Do it after the deadline for complaints.`,
   )
   if (isWanted) await rm(data, { recursive: true })

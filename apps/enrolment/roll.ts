@@ -5,7 +5,7 @@ import { publicCredentialsJson, type RollEntry } from '../../core/election/index
 import { OfficeError } from '../office/error.ts'
 import { makePrivateDirectory, requireFree } from '../office/files.ts'
 import type { VoterOptions } from '../office/index.ts'
-import { type Desk, slowProgress } from '../office/prompter.ts'
+import { type Prompter, slowProgress } from '../office/prompter.ts'
 import { writeTable } from '../office/spreadsheet.ts'
 import type { TableFormat } from '../office/table-format.ts'
 import { writeRoll } from '../office/voters/credentials.ts'
@@ -76,11 +76,11 @@ export interface MadeRolls {
 export async function makeRolls(
   files: readonly string[],
   options: MakeRollOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<MadeRolls> {
   const { out, format = 'csv' } = options
-  const list = await votersIn(options.voters, options, desk)
-  const tell = slowProgress(desk)
+  const list = await votersIn(options.voters, options, prompter)
+  const tell = slowProgress(prompter)
   const choices = await mergeChoices(files, options.otherFiles ?? [], list, {
     registrars: options.registrars,
     registrarName: options.registrarName,
@@ -102,13 +102,13 @@ export async function makeRolls(
   )
   const { terms, people, enrolled, desks, electionName } = merged
   const faults = withFewKeyNotes(merged.faults)
-  warnOfFiles(merged, desk)
+  warnOfFiles(merged, prompter)
   if ([...merged.rolls.values()].every((roll) => roll.length === 0))
     throw new OfficeError(
       'nobody-enrolled',
       `no entry counts, so the roll would be empty${faults.length === 0 ? '' : `: ${faults.map(({ detail }) => detail).join('; ')}`}`,
     )
-  const letters = await readLetters(options.letters ?? [], merged.rolls, people, exchanges, desk)
+  const letters = await readLetters(options.letters ?? [], merged.rolls, people, exchanges, prompter)
   const all = [...merged.rolls].map(([uuid, enrollees]) => {
     const own = letters.filter(({ election }) => election === uuid)
     return {
@@ -129,7 +129,7 @@ export async function makeRolls(
     const roll = await writeRoll(directory, entries, isWeighted)
     const register = join(directory, `register.${format}`)
     await writeRegister(register, [...enrollees, ...owners])
-    warnOfUnnamed(election, unnamed.length - owners.length, desk)
+    warnOfUnnamed(election, unnamed.length - owners.length, prompter)
     const isReserve = exchanges.get(election)?.isReserve === true
     written.push({ election, isReserve, voters: entries.length, roll, register })
   }
@@ -147,7 +147,7 @@ export async function makeRolls(
     ...(!isExchange && {
       weights: warnOfWeights(
         rolls.flatMap(({ enrollees }) => enrollees.map(({ person }) => person)),
-        desk,
+        prompter,
       ),
     }),
   }
@@ -172,18 +172,18 @@ async function withLoneBallots(
   }
 }
 
-function warnOfFiles({ terms, desks, given }: Merged, desk: Desk): void {
+function warnOfFiles({ terms, desks, given }: Merged, prompter: Prompter): void {
   if (2 * desks.length <= terms.audiences.length)
-    desk.warn(
+    prompter.warn(
       `The election has ${terms.audiences.length} enrolment desks, but the files of only ${desks.length} count. ` +
         'A cheating desk could decide the roll: get the other files before you publish or sign it.',
     )
-  for (const warning of completenessWarnings(given, terms, Date.now())) desk.warn(warning)
+  for (const warning of completenessWarnings(given, terms, Date.now())) prompter.warn(warning)
 }
 
-function warnOfUnnamed(reserve: string, count: number, desk: Desk): void {
+function warnOfUnnamed(reserve: string, count: number, prompter: Prompter): void {
   if (count > 0)
-    desk.warn(
+    prompter.warn(
       `The register of exchange ${reserve}, which is in reserve, lacks ${count} of the voters with letters. ` +
         'If it is held, they cannot be struck off by name, and could also vote on paper. Ask for ' +
         'reserve-register.csv of the letters; letters of earlier releases have none.',

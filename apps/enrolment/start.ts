@@ -11,7 +11,7 @@ import { DayCount } from './day-count.ts'
 import { type DeskSigner, EnrolmentDesk } from './desk.ts'
 import { EntryCheck } from './entry.ts'
 import { KeyWatch } from './key-watch.ts'
-import { Passages } from './log-in-state.ts'
+import { LogInStates } from './log-in-state.ts'
 import { Messenger } from './messenger.ts'
 import { type MeteredDesk, serveMetrics } from './metrics.ts'
 import { messagesOf } from './notice-text.ts'
@@ -22,7 +22,7 @@ import type { EnrolmentSettings } from './settings.ts'
 import { exchangesOf, type Terms, termsOf } from './terms.ts'
 
 /** What a desk is told, beside its settings. */
-export interface DeskOptions {
+export interface EnrolmentOptions {
   readonly settings: EnrolmentSettings
   /** The network id in hexadecimal. */
   readonly network: string
@@ -39,7 +39,7 @@ export interface DeskOptions {
   readonly mailPassword?: string | undefined
 }
 
-export interface DeskDependencies {
+export interface EnrolmentDependencies {
   /** Hands in the ballots of exchanges. Without it, other desks must. */
   readonly casting?: Omit<CasterOptions, 'exchanges'>
   /** The desk closes it when it stops. */
@@ -49,7 +49,7 @@ export interface DeskDependencies {
   readonly now?: () => number
 }
 
-export interface RunningDesk {
+export interface RunningEnrolmentServer {
   readonly address: string
   readonly port: number
   readonly terms: Terms
@@ -61,10 +61,10 @@ export interface RunningDesk {
 }
 
 /** Starts a desk. The identity provider and the mail server may be away. */
-export async function startDesk(
-  options: DeskOptions,
-  { database, logger, casting, now = Date.now }: DeskDependencies,
-): Promise<RunningDesk> {
+export async function startEnrolmentServer(
+  options: EnrolmentOptions,
+  { database, logger, casting, now = Date.now }: EnrolmentDependencies,
+): Promise<RunningEnrolmentServer> {
   const { settings, key } = options
   const { address, provider: idp } = settings
   const terms = termsOf(settings, options)
@@ -98,7 +98,7 @@ export async function startDesk(
     },
     clientId: idp.clientId,
     ...{ key, pages: settings.pages, check: new EntryCheck(terms, people, keys.keys) },
-    ...{ book, keys, provider, passages: new Passages(key.privateKey, now), now },
+    ...{ book, keys, provider, passages: new LogInStates(key.privateKey, now), now },
     ...(messenger && { onEntry: (id) => messenger.add(id) }),
   })
   const count = new DayCount(logger, now)

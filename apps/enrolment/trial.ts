@@ -7,7 +7,7 @@ import { OfficeError } from '../office/error.ts'
 import { weightsWithoutExchange } from '../office/exchange/weights.ts'
 import { accountOf, type VoterList } from '../office/index.ts'
 import { MailConnection } from '../office/mail/server.ts'
-import type { Desk } from '../office/prompter.ts'
+import type { Prompter } from '../office/prompter.ts'
 import { readFacts } from './facts.ts'
 import { PROVIDER_TIMEOUT_MS, UNFINDABLE_MAX } from './limits.ts'
 import { messagesOf } from './notice-text.ts'
@@ -29,13 +29,13 @@ type Outcome = Omit<Finding, 'about'>
 /** Tries everything, and reports what works and what does not. */
 export async function trySettings(
   settings: EnrolmentSettings,
-  desk: Pick<Desk, 'signal'>,
+  prompter: Pick<Prompter, 'signal'>,
 ): Promise<readonly Finding[]> {
   const files = await tryDeskFiles(settings)
   if ('faults' in files) return files.faults.map((fault) => ({ about: 'files', ...problem(fault) }))
   const trials: readonly (readonly [Finding['about'], () => Promise<readonly Outcome[]>])[] = [
     ['voters', async () => votersOutcome(settings, files)],
-    ['network', () => tryNetwork(settings, files, desk)],
+    ['network', () => tryNetwork(settings, files, prompter)],
     ['provider', () => tryProvider(settings, files)],
     ['certificate', () => tryCertificate(settings)],
     ['mail', () => tryMail(settings, files)],
@@ -86,10 +86,10 @@ function unfindableText({ lines, names, reason }: Unfindable, columns: readonly 
 async function tryNetwork(
   settings: EnrolmentSettings,
   files: DeskFiles,
-  desk: Pick<Desk, 'signal'>,
+  prompter: Pick<Prompter, 'signal'>,
 ): Promise<readonly Outcome[]> {
   const { election, closesAt } = settings
-  const facts = await askNetwork(settings, files, desk, ({ client }) => readFacts(client, election))
+  const facts = await askNetwork(settings, files, prompter, ({ client }) => readFacts(client, election))
   if (facts === undefined)
     return [warning('the trustees are still making the keys of the exchange; the desk waits for them')]
   const { electionName, exchanges, opensAt } = facts

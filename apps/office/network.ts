@@ -9,7 +9,7 @@ import { openHome, type PublicHome, readHome, requireGenesis } from '../../node/
 import { interrupted, OfficeError, usageError } from './error.ts'
 import { readInput } from './files.ts'
 import { GENESIS_BYTES_MAX } from './limits.ts'
-import type { Desk } from './prompter.ts'
+import type { Prompter } from './prompter.ts'
 
 export interface NetworkOptions {
   readonly home?: string
@@ -26,7 +26,7 @@ export interface Connection {
 /** Reads the trust and the peers that the options name. The home's own node comes first in `peers`, and `ownPeers` has only its addresses. */
 export async function networkOf(
   options: NetworkOptions,
-  desk: Pick<Desk, 'passphrase'>,
+  prompter: Pick<Prompter, 'passphrase'>,
 ): Promise<{
   readonly trust: Trust
   readonly peers: readonly string[]
@@ -38,7 +38,7 @@ export async function networkOf(
   }
   const home = await readHome(options.home)
   const { genesis, networkId, settings } = home
-  const ownPeers = await ownAddresses(home, desk)
+  const ownPeers = await ownAddresses(home, prompter)
   const known = [...ownPeers, ...settings.peers, ...genesisPeers(genesis)]
   return { trust: { genesis, networkId }, peers: options.peer ?? known, ownPeers }
 }
@@ -57,14 +57,14 @@ export async function readTrust(path: string): Promise<Trust> {
 
 export async function withNetwork<T>(
   options: NetworkOptions,
-  desk: Desk,
+  prompter: Prompter,
   use: (connection: Connection) => Promise<T>,
   more: Pick<ClientDependencies, 'shelf'> = {},
 ): Promise<T> {
-  const { trust, peers } = await networkOf(options, desk)
+  const { trust, peers } = await networkOf(options, prompter)
   // If the user names peers, the client asks only those.
   const canDial = options.peer === undefined ? (address: string) => !isWebSocket(address) : undefined
-  return withClient(trust, peers, desk, use, { ...more, ...(canDial && { canDial }) })
+  return withClient(trust, peers, prompter, use, { ...more, ...(canDial && { canDial }) })
 }
 
 type MoreOptions = Partial<
@@ -76,11 +76,11 @@ type MoreOptions = Partial<
 export async function withClient<T>(
   trust: Trust,
   peers: readonly string[],
-  desk: Pick<Desk, 'signal' | 'warn'>,
+  prompter: Pick<Prompter, 'signal' | 'warn'>,
   use: (connection: Connection) => Promise<T>,
   more: MoreOptions = {},
 ): Promise<T> {
-  const connection = await openClient(trust, peers, desk, more)
+  const connection = await openClient(trust, peers, prompter, more)
   try {
     return await use(connection)
   } finally {
@@ -92,12 +92,12 @@ export async function withClient<T>(
 export async function openClient(
   trust: Trust,
   peers: readonly string[],
-  desk: Pick<Desk, 'signal' | 'warn'>,
+  prompter: Pick<Prompter, 'signal' | 'warn'>,
   more: MoreOptions = {},
 ): Promise<Connection & { close(): Promise<void> }> {
   if (peers.length === 0)
     throw new OfficeError('no-peer', 'the genesis file has no address of a peer; give one with --peer')
-  const signal = desk.signal()
+  const signal = prompter.signal()
   const { trustingPeriodMs, canDial, ...dependencies } = more
   const { reader, transport, close } = await connect(
     { trust, peers, canDial, trustingPeriodMs },
@@ -105,7 +105,7 @@ export async function openClient(
       ...dependencies,
       createTransport: createClientTransport,
       sleep: (ms) => wait(ms, undefined, { signal }).catch(interrupted),
-      onWarning: desk.warn,
+      onWarning: prompter.warn,
     },
   )
   return { trust, client: clientOf(reader), transport, close }
@@ -114,9 +114,9 @@ export async function openClient(
 /** Addresses of a home's node on this machine. The keys are only opened if no file has the peer id. */
 async function ownAddresses(
   { directory, settings, peerId }: PublicHome,
-  desk: Pick<Desk, 'passphrase'>,
+  prompter: Pick<Prompter, 'passphrase'>,
 ): Promise<readonly string[]> {
-  const name = peerId ?? (await openHome(directory, desk.passphrase(`the keys in ${directory}`))).peerId
+  const name = peerId ?? (await openHome(directory, prompter.passphrase(`the keys in ${directory}`))).peerId
   return withoutWebSockets(settings.listen)
     .filter((address) => !/\/tcp\/0(?:\/|$)/.test(address))
     .map((address) => address.replace('/ip4/0.0.0.0/', '/ip4/127.0.0.1/').replace('/ip6/::/', '/ip6/::1/'))

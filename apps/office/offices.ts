@@ -7,7 +7,7 @@ import type { Party } from '../../core/ledger/index.ts'
 import { loadKey } from '../../node/keys/keys.ts'
 import { OfficeError, orFail } from './error.ts'
 import { type Connection, type NetworkOptions, withNetwork } from './network.ts'
-import type { Desk } from './prompter.ts'
+import type { Prompter } from './prompter.ts'
 
 export interface OfficeOptions extends NetworkOptions {
   readonly key: string
@@ -26,12 +26,12 @@ type SigningOffice = 'administrator' | 'registrar'
 export async function withOffice<T>(
   office: SigningOffice,
   options: OfficeOptions,
-  desk: Desk,
+  prompter: Prompter,
   use: (connection: Connection, pen: Pen, genesis: CertifiedGenesis) => Promise<T>,
 ): Promise<T> {
   // Open the key first, so that a wrong passphrase shows before a peer is asked.
-  const privateKey = await loadKey(options.key, office, desk.passphrase(options.key))
-  return withNetwork(options, desk, async (connection) => {
+  const privateKey = await loadKey(options.key, office, prompter.passphrase(options.key))
+  return withNetwork(options, prompter, async (connection) => {
     const genesis = orFail(await connection.client.genesis())
     const parties = office === 'registrar' ? genesis.everyone(office) : genesis.next.administrators
     const { publicKey } = holderOf(privateKey, options.key, parties, office)

@@ -2,7 +2,7 @@
 import type { AskPassphrase } from '../../node/keys/keys.ts'
 import { PROGRESS_INTERVAL_MS } from '../../node/limits.ts'
 
-export interface Desk {
+export interface Prompter {
   /** Says how far the work is. `share` is the part that is done, from 0 to 1, if it is known. */
   progress(line: string, share?: number): void
   warn(line: string): void
@@ -17,20 +17,22 @@ export interface Desk {
 }
 
 /** Returns a function that shows a line of progress from time to time, and nothing if the work is quick. */
-export function slowProgress(desk: Pick<Desk, 'progress'>): (line: () => string, share?: number) => void {
+export function slowProgress(
+  prompter: Pick<Prompter, 'progress'>,
+): (line: () => string, share?: number) => void {
   let toldAt = performance.now()
   return (line, share) => {
     if (performance.now() - toldAt < PROGRESS_INTERVAL_MS) return
     toldAt = performance.now()
-    desk.progress(line(), share)
+    prompter.progress(line(), share)
   }
 }
 
 /** Returns a desk for a part of some work, which begins and ends at these shares of the whole. */
-export function partOf(desk: Desk, from: number, to: number): Desk {
+export function partOf(prompter: Prompter, from: number, to: number): Prompter {
   return {
-    ...desk,
+    ...prompter,
     progress: (line, share) =>
-      desk.progress(line, share === undefined ? undefined : from + share * (to - from)),
+      prompter.progress(line, share === undefined ? undefined : from + share * (to - from)),
   }
 }

@@ -25,7 +25,7 @@ import {
   RETRY_AFTER_S,
   SHARED_MS,
 } from './limits.ts'
-import { Line, Room } from './request-queue.ts'
+import { RequestQueue, Room } from './request-queue.ts'
 import { SharedAnswers } from './shared-answers.ts'
 import { UnreadAnswers } from './unread.ts'
 
@@ -51,11 +51,11 @@ export class Questions {
   /** The server's other answers count here, too. */
   readonly unread: UnreadAnswers = new UnreadAnswers()
   readonly #ask: Answerer
-  readonly #lines: Readonly<Record<LineName, Line>> = {
-    short: new Line(QUESTION_LINES.short),
-    ballots: new Line(QUESTION_LINES.ballots),
-    own: new Line(QUESTION_LINES.own),
-    long: new Line(QUESTION_LINES.long),
+  readonly #lines: Readonly<Record<LineName, RequestQueue>> = {
+    short: new RequestQueue(QUESTION_LINES.short),
+    ballots: new RequestQueue(QUESTION_LINES.ballots),
+    own: new RequestQueue(QUESTION_LINES.own),
+    long: new RequestQueue(QUESTION_LINES.long),
   }
   readonly #room = new Room(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
   readonly #shared = new SharedAnswers<Uint8Array>(SHARED_MS, MAX_SHARED_BYTES, ({ length }) => length)

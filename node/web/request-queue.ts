@@ -7,7 +7,7 @@ import { displace, type Holder } from '../../network/index.ts'
 import { PATIENCE_MS } from './limits.ts'
 
 /** How many questions a line lets through, and how many wait. */
-export interface LineLimits {
+export interface QueueLimits {
   /** Questions that are answered at the same time. */
   readonly atOnce: number
   /** How many of them may be of one host. */
@@ -22,8 +22,8 @@ export type Leave = () => void
 type Turn = (hasPlace: boolean) => void
 
 /** A line with places for some questions at once. */
-export class Line {
-  readonly #limits: LineLimits
+export class RequestQueue {
+  readonly #limits: QueueLimits
   readonly #patienceMs: number
   /** The waiting questions of each host. The host that was served last comes last. */
   readonly #hosts = new Map<string, Set<Turn>>()
@@ -35,7 +35,7 @@ export class Line {
   readonly #endable = new Set<Holder>()
   #answered = 0
 
-  constructor(limits: LineLimits, patienceMs: number = PATIENCE_MS) {
+  constructor(limits: QueueLimits, patienceMs: number = PATIENCE_MS) {
     assert(limits.waitingPerHost <= limits.waiting, 'a host waits within the line')
     this.#limits = limits
     this.#patienceMs = patienceMs

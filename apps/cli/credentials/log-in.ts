@@ -46,7 +46,13 @@ import {
   setAside,
   unconfirmed,
 } from './hand-in.ts'
-import { type LogInResult, logInResultIn, OTHER_NONCE, openWayBack, type WayBack } from './redirect-server.ts'
+import {
+  type LogInResult,
+  logInResultIn,
+  OTHER_NONCE,
+  openRedirectServer,
+  type RedirectServer,
+} from './redirect-server.ts'
 import { AGAIN, OR_NEXT, reasonOfRefusal } from './refusals.ts'
 
 export interface LogInOptions extends NetworkOptions {
@@ -182,7 +188,7 @@ async function logInAndHandIn(
   options: LogInOptions,
   context: Context,
 ): Promise<HandedIn> {
-  const wayBack = await openWayBack(file.nonce, options.port)
+  const wayBack = await openRedirectServer(file.nonce, options.port)
   try {
     const door = logInAddress(address, file.nonce, wayBack.address, { isByReference: true })
     await showDoor(door, notice, options, context)
@@ -237,7 +243,7 @@ async function showDoor(
 
 /** Waits for the next log-in that ends. Without a browser on this machine, a person can paste the address at which the browser of another device ended. */
 async function nextLogIn(
-  wayBack: WayBack,
+  wayBack: RedirectServer,
   { out }: LogInOptions,
   { signal, terminal }: Context,
 ): Promise<LogInResult> {

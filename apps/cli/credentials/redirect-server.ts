@@ -17,7 +17,7 @@ export type LogInResult =
   | { readonly reference: string }
   | { readonly refused: string }
 
-export interface WayBack {
+export interface RedirectServer {
   /** Where the desk sends the voter's browser after the log-in. */
   readonly address: string
   /** The nonce of the device. Log-ins with another one are refused. */
@@ -54,7 +54,7 @@ function nonceIn(token: string): unknown {
 }
 
 /** Opens the server for log-ins with this nonce; `port` 0 means any free one. */
-export async function openWayBack(nonce: string, port = 0): Promise<WayBack> {
+export async function openRedirectServer(nonce: string, port = 0): Promise<RedirectServer> {
   // Other pages in the browser do not know the path, so they cannot hand in a log-in of somebody else.
   const path = `/${randomBytes(16).toString('hex')}`
   const results: LogInResult[] = []

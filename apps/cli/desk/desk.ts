@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { homedir } from 'node:os'
 import { resolve } from 'node:path'
 import { createInterface } from 'node:readline'
-import { doorOf, startDesk } from '../../desk/index.ts'
+import { lockFileOf, startDesk } from '../../desk/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { openBrowser } from '../browser.ts'
 import type { Context } from '../context.ts'
@@ -42,7 +42,7 @@ async function tell(
   { open, background }: Required<Omit<DeskCommand, 'port'>>,
   context: Context,
 ): Promise<void> {
-  const isShown = open && (await openBrowser(doorOf(folder)))
+  const isShown = open && (await openBrowser(lockFileOf(folder)))
   const state = isOther ? 'is open already' : 'is open'
   const ending = background || isOther ? 'The button "Close the desk" closes it.' : 'Ctrl-C closes the desk.'
   context.say(

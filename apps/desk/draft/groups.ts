@@ -15,7 +15,7 @@ import { membersOf } from '../elections/members.ts'
 import { ElectionFolder } from '../folder/election.ts'
 import type { DeskFolder } from '../folder/folder.ts'
 import { JsonFile } from '../folder/json-file.ts'
-import type { Town } from '../network/network-cache.ts'
+import type { NetworkCache } from '../network/network-cache.ts'
 import { keepProofreader, proofreaderOf } from '../trial/record.ts'
 import type { DraftContent } from './content.ts'
 
@@ -46,7 +46,7 @@ function groupsFile({ path }: ElectionFolder): JsonFile<Groups> {
  * Returns the id of the poll that was made from a draft; undefined if the network does not have all its elections.
  * The id is a hash over the administrator's key too, so elections of another administrator do not count.
  */
-export async function publishedPoll(folder: ElectionFolder, town: Town): Promise<string | undefined> {
+export async function publishedPoll(folder: ElectionFolder, town: NetworkCache): Promise<string | undefined> {
   const { poll } = await groupsFile(folder).read()
   return poll !== '' && (await membersOf(town, poll)) !== undefined ? poll : undefined
 }

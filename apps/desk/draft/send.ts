@@ -4,7 +4,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { draftFromFile } from '../../office/drafts/draft.ts'
-import type { Desk } from '../../office/prompter.ts'
+import type { Prompter } from '../../office/prompter.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { keyPath } from '../keys/offices.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
@@ -21,7 +21,7 @@ const REFUSALS: readonly string[] = [
 ]
 
 /** Publishes the draft of an election, or of a poll for several groups, and waits until it is final. The clerk must be an administrator. */
-export async function sendDraft(visit: Visit, election: ElectionVisit, person: Desk): Promise<void> {
+export async function sendDraft(visit: Visit, election: ElectionVisit, person: Prompter): Promise<void> {
   const { folder: desk, town } = visit
   const { uuid, folder } = election
   const publisher = toHex(election.situation.administrator!)

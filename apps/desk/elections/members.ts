@@ -7,7 +7,7 @@ import {
   pollIdIn,
   verifyPoll,
 } from '../../../core/ledger/index.ts'
-import type { Town } from '../network/network-cache.ts'
+import type { NetworkCache } from '../network/network-cache.ts'
 
 const READ_AT_ONCE = 8
 
@@ -17,17 +17,17 @@ interface Verdict {
   readonly members: readonly string[] | undefined
 }
 
-const verdicts = new WeakMap<Town, Map<string, Verdict>>()
+const verdicts = new WeakMap<NetworkCache, Map<string, Verdict>>()
 
 /** Returns the uuids of the groups of a poll. Undefined unless the certified records prove a whole poll. */
-export async function membersOf(town: Town, id: string): Promise<readonly string[] | undefined> {
+export async function membersOf(town: NetworkCache, id: string): Promise<readonly string[] | undefined> {
   const known = verdicts.get(town)?.get(id)?.members
   return known ?? (await membersIn(town, id, uuidsOf((await town.elections()).value ?? [])))
 }
 
 /** Returns the uuids of those elections that are groups of verified polls. */
 export async function membersAmong(
-  town: Town,
+  town: NetworkCache,
   elections: readonly ElectionSummary[],
 ): Promise<ReadonlySet<string>> {
   const ids = new Set(elections.flatMap(({ uuid }) => pollIdIn(uuid) ?? []))
@@ -43,7 +43,11 @@ function uuidsOf(elections: readonly ElectionSummary[]): ReadonlySet<string> {
 }
 
 /** Reads the records again only if the list has a further election that could complete the poll. */
-async function membersIn(town: Town, id: string, listed: ReadonlySet<string>): Promise<Verdict['members']> {
+async function membersIn(
+  town: NetworkCache,
+  id: string,
+  listed: ReadonlySet<string>,
+): Promise<Verdict['members']> {
   const polls = verdicts.get(town) ?? new Map<string, Verdict>()
   verdicts.set(town, polls)
   const known = polls.get(id) ?? { read: 0, members: undefined }
@@ -63,7 +67,11 @@ async function membersIn(town: Town, id: string, listed: ReadonlySet<string>): P
  * Whether the id of a whole poll means that poll; undefined if that cannot be read now. The client decides
  * if an election has the id, too.
  */
-async function hasOwnId(town: Town, id: string, listed: ReadonlySet<string>): Promise<boolean | undefined> {
+async function hasOwnId(
+  town: NetworkCache,
+  id: string,
+  listed: ReadonlySet<string>,
+): Promise<boolean | undefined> {
   const { value, problem } = await town.election(id)
   if (value === undefined && problem === undefined && !listed.has(id)) return true
   const poll = await town.poll(id)
@@ -73,7 +81,7 @@ async function hasOwnId(town: Town, id: string, listed: ReadonlySet<string>): Pr
 
 /** Reads the listed elections by number, up to the first that is missing. */
 async function recordsOf(
-  town: Town,
+  town: NetworkCache,
   id: string,
   listed: ReadonlySet<string>,
 ): Promise<readonly ElectionRecord[]> {

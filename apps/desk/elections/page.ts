@@ -6,7 +6,7 @@ import { foreign, type Html, html } from '../../office/html.ts'
 import { foundersOf, nameOf } from '../../office/names.ts'
 import { publishedPoll } from '../draft/groups.ts'
 import { ElectionFolder, electionsIn } from '../folder/election.ts'
-import type { Listed, Town } from '../network/network-cache.ts'
+import type { Listed, NetworkCache } from '../network/network-cache.ts'
 import { linkTo, type Page, type Visit } from '../page.ts'
 import { dueLists } from '../polling/attendance-file.ts'
 import { timeText } from '../times.ts'
@@ -47,7 +47,7 @@ ${shown.map(([title, rows]) => html`<h2>${title}</h2><ul class="rows tasks">${ro
 }
 
 /** Leaves out exchanges, because they are among the tasks of their elections. */
-async function withoutExchanges(town: Town, all: readonly Listed[]): Promise<readonly Listed[]> {
+async function withoutExchanges(town: NetworkCache, all: readonly Listed[]): Promise<readonly Listed[]> {
   const administrators = all.map(({ administrator }) => administrator)
   const hasSafeguards = all.every((one) => one.hasSafeguards)
   const exchanges = await checkedExchangesAmong(
@@ -61,7 +61,7 @@ async function withoutExchanges(town: Town, all: readonly Listed[]): Promise<rea
  * Names the administrator of each election, by its uuid, because one can copy the draft of another. Empty if
  * one administrator has drafted them all.
  */
-async function authorsOf(town: Town, all: readonly Listed[]): Promise<ReadonlyMap<string, string>> {
+async function authorsOf(town: NetworkCache, all: readonly Listed[]): Promise<ReadonlyMap<string, string>> {
   if (new Set(all.map(({ administrator }) => administrator)).size < 2) return new Map()
   const offices = (await town.offices()).value ?? foundersOf(town.trust)
   return new Map(all.map((one) => [one.uuid, nameOf(offices, 'administrator', fromHex(one.administrator)!)]))

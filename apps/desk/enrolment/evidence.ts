@@ -15,7 +15,7 @@ import { makeRolls } from '../../enrolment/roll.ts'
 import { chooseFiles, isFinal } from '../../enrolment/versions.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
-import type { Desk } from '../../office/prompter.ts'
+import type { Prompter } from '../../office/prompter.ts'
 import type { ElectionFolder, StoredList } from '../folder/election.ts'
 import { versionOf } from '../folder/json-file.ts'
 import { codeOf } from '../problem.ts'
@@ -66,7 +66,7 @@ export async function bringEvidence(
   folder: ElectionFolder,
   bytes: Uint8Array,
   expected: Expected,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<void> {
   const directory = folderOf(folder)
   await makePrivateDirectory(directory)
@@ -98,7 +98,7 @@ export async function bringEvidence(
     const brought = { path, head, registrar, fingerprint, broughtAt: newer?.broughtAt ?? Date.now() }
     const files = [...stored.filter((one) => !dropped.includes(one)), brought]
     await keepRegisters(folder, await fileOf(folder).read(), expected)
-    const counted = await countAll(folder, files, expected, desk)
+    const counted = await countAll(folder, files, expected, prompter)
     const name = `${fingerprint}.evidence`
     const named = counted.files.map((one) => (one.fingerprint === fingerprint ? { ...one, name } : one))
     // The count can be too large to keep. Then the file must not stay, because no page would list it.
@@ -114,8 +114,12 @@ export async function bringEvidence(
 }
 
 /** Counts the stored files again. */
-export async function countAgain(folder: ElectionFolder, expected: Expected, desk: Desk): Promise<Counted> {
-  const counted = await countAll(folder, await storedFiles(folder, expected), expected, desk)
+export async function countAgain(
+  folder: ElectionFolder,
+  expected: Expected,
+  prompter: Prompter,
+): Promise<Counted> {
+  const counted = await countAll(folder, await storedFiles(folder, expected), expected, prompter)
   await keepRegisters(folder, await keepCount(folder, counted), expected)
   return counted
 }
@@ -128,7 +132,7 @@ export async function removeEvidence(
   folder: ElectionFolder,
   registrar: string,
   expected: Expected,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<void> {
   const before = await countedIn(folder)
   if (before === undefined) return
@@ -140,7 +144,7 @@ export async function removeEvidence(
   if (removed.length === 0) return
   await keepRegisters(folder, before, expected)
   const left = await storedFiles(folder, expected, removed)
-  const counted = await keepCount(folder, await countAll(folder, left, expected, desk))
+  const counted = await keepCount(folder, await countAll(folder, left, expected, prompter))
   for (const path of removed) await rm(path)
   // A count tells the desk that voters log in, which one registrar's file must not decide for good.
   if (left.length === 0) await rm(fileOf(folder).path)
@@ -182,7 +186,7 @@ async function countAll(
   folder: ElectionFolder,
   stored: readonly Stored[],
   expected: Expected,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<Counted & Required<Pick<Counted, 'files'>>> {
   const { accepted, open, registrars } = expected
   const fail = (error: unknown): never => {
@@ -195,7 +199,7 @@ async function countAll(
   const leftOut = chosen.leftOut.map(({ registrar }) => registrar)
   const others = sorted.filter((one) => !chosen.counting.includes(one))
   const choice = { counting: chosen.counting, others, leftOut }
-  const counted = await count(folder, choice, expected, desk).catch(fail)
+  const counted = await count(folder, choice, expected, prompter).catch(fail)
   const files = sorted.map((one) => {
     const { path, registrar, fingerprint } = one
     return { name: basename(path), registrar, fingerprint, isUsed: chosen.counting.includes(one) }
@@ -241,7 +245,7 @@ async function count(
   folder: ElectionFolder,
   { counting, others, leftOut }: Choice,
   { voters, registrars, registrarName, accepted }: Expected,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<Counted> {
   const all = counting.map((one) => ({ ...one, at: exportTime(one.head, one.broughtAt) }))
   const undated = all.filter(({ head }) => head.exportedAt === undefined).map(({ registrar }) => registrar)
@@ -265,7 +269,7 @@ async function count(
     otherFiles: accepted.size === 0 ? [] : others.map(({ path }) => path),
   }
   const paths = all.map(({ path }) => path)
-  const made = await makeRolls(paths, options, desk).catch((error: unknown) => {
+  const made = await makeRolls(paths, options, prompter).catch((error: unknown) => {
     if (error instanceof OfficeError && error.code === 'nobody-enrolled') return undefined
     throw error
   })

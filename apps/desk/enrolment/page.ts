@@ -5,7 +5,7 @@ import { LATE_ENTRY_MS } from '../../enrolment/limits.ts'
 import { OfficeError } from '../../office/error.ts'
 import { type Html, html } from '../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../office/limits.ts'
-import type { Desk } from '../../office/prompter.ts'
+import type { Prompter } from '../../office/prompter.ts'
 import { shown } from '../elections/shown.ts'
 import { type ElectionVisit, visitElection } from '../elections/situation.ts'
 import { unknownElection } from '../elections/tasks-page.ts'
@@ -268,6 +268,6 @@ async function outcomeOf(folder: ElectionFolder, counted: Counted): Promise<stri
 }
 
 /** The page shows what the files say, so warnings would repeat it. */
-function quiet(person: Desk): Desk {
+function quiet(person: Prompter): Prompter {
   return { ...person, warn: () => {} }
 }

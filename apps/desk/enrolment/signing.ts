@@ -6,7 +6,7 @@ import { exchangeIn } from '../../../core/election/any/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { withNetwork } from '../../office/network.ts'
-import type { Desk } from '../../office/prompter.ts'
+import type { Prompter } from '../../office/prompter.ts'
 import { publishRollFile, readRoll, signRollFile } from '../../office/voters/roll.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
 import { keyPath } from '../keys/offices.ts'
@@ -34,7 +34,7 @@ export async function signAll(
   election: ElectionVisit,
   counted: Counted,
   { isComplete, allowsTwice }: Answers,
-  person: Desk,
+  person: Prompter,
 ): Promise<void> {
   const readAgain = async ({ draft }: ElectionRecord): Promise<ElectionRecord> =>
     withNetwork(
@@ -92,7 +92,7 @@ export async function signOnce(
   { folder, town }: Visit,
   uuid: string,
   file: string,
-  person: Desk,
+  person: Prompter,
 ): Promise<void> {
   const { hash } = await readRoll(file)
   const { record } = await withNetwork(town!.options, person, async ({ client }) =>

@@ -18,13 +18,13 @@ import type { Texts } from '../texts/en.ts'
 const ADDRESS = /http:\/\/127\.0\.0\.1:\d{1,5}\/\?key=([\w-]+)/
 
 /** Returns the path of the page in a desk's folder. */
-export function doorOf(folder: string): string {
+export function lockFileOf(folder: string): string {
   return join(folder, 'open-desk.html')
 }
 
 /** Takes the folder for the desk at `url`. If another desk works there, returns the address of that one. */
-export async function enter(folder: string, url: string, texts: Texts): Promise<string> {
-  const door = doorOf(folder)
+export async function takeLock(folder: string, url: string, texts: Texts): Promise<string> {
+  const door = lockFileOf(folder)
   for (;;) {
     try {
       await writeFile(door, pageTo(url, texts), { flag: 'wx', mode: 0o600 })
@@ -35,13 +35,13 @@ export async function enter(folder: string, url: string, texts: Texts): Promise<
     const other = await addressAt(door)
     if (other !== undefined && (await isOpen(other))) return other
     // That desk was killed.
-    await leave(folder, other)
+    await releaseLock(folder, other)
   }
 }
 
 /** Removes the page, unless it leads to another desk than the one at `url`. */
-export async function leave(folder: string, url: string | undefined): Promise<void> {
-  const door = doorOf(folder)
+export async function releaseLock(folder: string, url: string | undefined): Promise<void> {
+  const door = lockFileOf(folder)
   const aside = `${door}.${randomUUID()}`
   try {
     // Another desk may replace the page between a look at it and its removal. So it is moved first.

@@ -37,7 +37,7 @@ type Entry = Reading<unknown> & {
   readonly isOutdated?: boolean
 }
 
-export class Town {
+export class NetworkCache {
   readonly trust: Trust
   /** What the commands need to find the network. */
   readonly options: NetworkOptions

@@ -3,10 +3,10 @@ import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { type Html, html } from '../../office/html.ts'
 import { risksOf, versionIn } from '../../office/risks.ts'
 import type { Texts } from '../texts/en.ts'
-import type { Town } from './network-cache.ts'
+import type { NetworkCache } from './network-cache.ts'
 
 /** Shows the risks; nothing if there are none, or if the network has not answered. */
-export async function risksHtml({ network: t }: Texts, town: Town): Promise<Html | undefined> {
+export async function risksHtml({ network: t }: Texts, town: NetworkCache): Promise<Html | undefined> {
   const { value } = await town.governance()
   if (value === undefined) return undefined
   const version = versionIn(value)

@@ -9,7 +9,7 @@ import { unknownElection } from '../elections/tasks-page.ts'
 import type { Form } from '../forms.ts'
 import { actions, button, field, fileForm, form, hidden, readyText } from '../frame/parts.ts'
 import { namesText } from '../names.ts'
-import type { Town } from '../network/network-cache.ts'
+import type { NetworkCache } from '../network/network-cache.ts'
 import { linkTo, type Mistakes, type Page, type Visit } from '../page.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
 import type { Texts } from '../texts/en.ts'
@@ -138,7 +138,7 @@ type Kind = 'ticket' | 'credential' | 'unknown'
 
 /** Looks for a key in the exchanges that were held, then on the roll. Undefined if the network does not answer. */
 async function kindOf(
-  town: Pick<Town, 'voter'>,
+  town: Pick<NetworkCache, 'voter'>,
   { uuid, situation }: ElectionVisit,
   credential: Uint8Array,
 ): Promise<Kind | undefined> {

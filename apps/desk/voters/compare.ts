@@ -10,7 +10,7 @@ import { exchangeIn } from '../../../core/election/any/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files.ts'
 import { foreign, type Html, html } from '../../office/html.ts'
-import type { Desk } from '../../office/prompter.ts'
+import type { Prompter } from '../../office/prompter.ts'
 import { PeopleDiffer } from '../../office/voters/compare.ts'
 import { mayFixRegister } from '../../office/voters/fixed-registers.ts'
 import { checkRoll, readRoll, signRollFile } from '../../office/voters/roll.ts'
@@ -193,7 +193,7 @@ async function compareAndKeep(
   rollBytes: Uint8Array,
   registerBytes: Uint8Array,
   unproven: 'trust' | 'refuse',
-  person: Desk,
+  person: Prompter,
 ): Promise<string> {
   const { file, options } = journal.voters!
   const offeredRoll = join(folder.path, 'register-offered.json')

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
 import { createDirectory } from '../../../node/file-system.ts'
 import { withOffice } from '../../office/offices.ts'
-import type { Desk } from '../../office/prompter.ts'
+import type { Prompter } from '../../office/prompter.ts'
 import { generateCredentials } from '../../office/voters/credentials.ts'
 import { despiteCopies, publishRoll, readRoll, signRollFile } from '../../office/voters/roll.ts'
 import type { ElectionVisit } from '../elections/situation.ts'
@@ -19,7 +19,7 @@ export async function replaceRoll(
   visit: Visit,
   { uuid, folder }: ElectionVisit,
   voters: StoredList,
-  person: Desk,
+  person: Prompter,
 ): Promise<void> {
   const { town } = visit
   const options = { ...town!.options, key: keyPath(visit.folder, 'registrar'), timeout: FINALITY_TIMEOUT_S }
@@ -48,7 +48,7 @@ export async function writeCodes(
   { uuid, path }: ElectionFolder,
   { file, options }: StoredList,
   directory: string,
-  person: Desk,
+  person: Prompter,
 ): Promise<string> {
   const { page } = await desk.settings.read()
   for (const name of await readdir(path))

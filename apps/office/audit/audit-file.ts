@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs'
 import { readInput, requireFree } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { type AuditThreads, sharedBytes, startAuditThreads, threadsFor } from './audit-threads.ts'
 import { compileLate } from './compile-late.ts'
 import { openShared, sourceOfShared } from './file-source.ts'
@@ -25,7 +25,7 @@ const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
 export async function auditFile(
   file: string,
   options: AuditOptions,
-  desk: Desk,
+  prompter: Prompter,
   started?: AuditThreads,
 ): Promise<TimedAudit> {
   const { html, hints } = options
@@ -52,11 +52,11 @@ export async function auditFile(
   if (threads.count === 0) compileLate()
   // The size of a pipe is unknown until it is read, so its threads start only now.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads
-  const audit = await timedAudit(archive, desk, late, undefined, { hints: helping, proofs })
+  const audit = await timedAudit(archive, prompter, late, undefined, { hints: helping, proofs })
   if (html !== undefined) {
     const { writeReport } = await import('../report/page.ts')
     await writeReport(html, sourceOfShared(archive), audit.report)
-    desk.progress(`the report is in ${html}; open or print it in any browser`)
+    prompter.progress(`the report is in ${html}; open or print it in any browser`)
   }
   return audit
 }

@@ -8,7 +8,7 @@ import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../files.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
-import { type Desk, slowProgress } from '../prompter.ts'
+import { type Prompter, slowProgress } from '../prompter.ts'
 import { pollOf } from '../records/poll-text.ts'
 import { oneLine } from '../text.ts'
 import { withFile } from './file-source.ts'
@@ -34,20 +34,20 @@ export interface Exported {
 export function exportArchives(
   id: string,
   options: ExportOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<{ readonly isPoll: boolean; readonly archives: readonly Exported[] }> {
   const { out } = options
-  return withNetwork(options, desk, async ({ client }) => {
+  return withNetwork(options, prompter, async ({ client }) => {
     const poll = await pollOf(client, id)
-    if (poll === undefined) return { isPoll: false, archives: [await exportTo(client, id, out, desk)] }
+    if (poll === undefined) return { isPoll: false, archives: [await exportTo(client, id, out, prompter)] }
     await makePrivateDirectory(out)
     const archives: Exported[] = []
     const digits = String(poll.electorates.length).length
     for (const [i, { name, read }] of poll.electorates.entries()) {
       const { draft, board, phase } = read.record
       const path = join(out, `${String(i + 1).padStart(digits, '0')}-${fileName(name)}.bel`)
-      if (board === undefined) desk.warn(`${oneLine(name)} has no archive: it is ${phase}`)
-      else archives.push({ electorate: name, ...(await exportTo(client, draft.uuid, path, desk)) })
+      if (board === undefined) prompter.warn(`${oneLine(name)} has no archive: it is ${phase}`)
+      else archives.push({ electorate: name, ...(await exportTo(client, draft.uuid, path, prompter)) })
     }
     if (archives.length > 0) return { isPoll: true, archives }
     throw new OfficeError('not-open', `no electorate of ${oneLine(poll.name)} has opened yet`)
@@ -55,13 +55,13 @@ export function exportArchives(
 }
 
 /** Writes an archive and its factor proofs. If the file is an earlier archive, the new one must extend it (T25). */
-async function exportTo(client: Client, uuid: string, out: string, desk: Desk): Promise<Exported> {
+async function exportTo(client: Client, uuid: string, out: string, prompter: Prompter): Promise<Exported> {
   const isUpdate = await stat(out).then(
     () => true,
     () => false,
   )
   const { record, bytes } = await replaceFileBy(out, async (draft) => {
-    const exported = await fetchArchive(client, uuid, draft, desk)
+    const exported = await fetchArchive(client, uuid, draft, prompter)
     if (isUpdate) checkExtends(out, draft.path, exported.record.paper?.leftOut ?? 0)
     return exported
   })
@@ -73,15 +73,16 @@ export async function fetchArchive(
   client: Client,
   uuid: string,
   sink: ArchiveSink,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<CertifiedExport> {
-  const signal = desk.signal()
-  const tell = slowProgress(desk)
+  const signal = prompter.signal()
+  const tell = slowProgress(prompter)
   const exported = client.exportTo(uuid, sink, {
     signal,
     onProgress: ({ events, of, bytes }) =>
       tell(() => `export: ${events} of ${of} events, ${Math.round(bytes / 1e6)} MB`, events / of),
-    onBusy: () => desk.progress('export: the peers are busy with other archives; asking again in a moment'),
+    onBusy: () =>
+      prompter.progress('export: the peers are busy with other archives; asking again in a moment'),
   })
   return orFail(
     await exported.catch((error: unknown) => {

@@ -6,7 +6,7 @@ import {
   openAudit,
 } from '../../../core/election/audit/index.ts'
 import { type Draft, replaceFileBy } from '../files.ts'
-import { type Desk, slowProgress } from '../prompter.ts'
+import { type Prompter, slowProgress } from '../prompter.ts'
 import { type MadeHints, nextBallots } from './audit-task.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { openShared, sourceOfShared } from './file-source.ts'
@@ -19,7 +19,7 @@ export function hintsPath(archive: string): string {
 /** Writes the hints of an archive beside it, and returns their path. Undefined if the questions of the election have none. */
 export async function writeHints(
   archive: string,
-  desk: Pick<Desk, 'progress' | 'signal'>,
+  prompter: Pick<Prompter, 'progress' | 'signal'>,
 ): Promise<string | undefined> {
   const file = await openShared(archive)
   const { work } = openAudit(sourceOfShared(file))
@@ -28,7 +28,7 @@ export async function writeHints(
   const ballots = ballotCount(work)
   const threads = startAuditThreads(file.length)
   const path = hintsPath(archive)
-  const tell = slowProgress(desk)
+  const tell = slowProgress(prompter)
   const write = async (draft: Draft): Promise<void> => {
     await draft.write(maker.head)
     const made = new Map<number, MadeHints>()
@@ -40,7 +40,7 @@ export async function writeHints(
         written = next.to
       }
       tell(() => `hints: ${written} of ${ballots} ballots`, written / ballots)
-      desk.signal().throwIfAborted()
+      prompter.signal().throwIfAborted()
     }
     const { archive: _, ...lists } = work
     const task = { archive: file, work: lists, taken: new Int32Array(new SharedArrayBuffer(4)) }

@@ -7,7 +7,7 @@ import {
   type Progress,
 } from '../../../core/election/audit/index.ts'
 import { OfficeError } from '../error.ts'
-import { type Desk, slowProgress } from '../prompter.ts'
+import { type Prompter, slowProgress } from '../prompter.ts'
 import { count, oneLine, table } from '../text.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
 import { type SharedArchive, sourceOfShared } from './file-source.ts'
@@ -38,13 +38,13 @@ export interface TimedAudit {
 /** Audits an archive, and reports progress if that takes long. Stops `threads` at the end. */
 export async function timedAudit(
   archive: SharedArchive,
-  desk: Pick<Desk, 'progress'>,
+  prompter: Pick<Prompter, 'progress'>,
   threads: AuditThreads = startAuditThreads(archive.length),
   signal?: AbortSignal,
   beside: Beside = {},
 ): Promise<TimedAudit> {
   const start = performance.now()
-  const tell = slowProgress(desk)
+  const tell = slowProgress(prompter)
   const onProgress: Progress = (verified, ballots) =>
     tell(() => `audit: ${verified} of ${ballots} ballots verified`, verified / ballots)
   const report =

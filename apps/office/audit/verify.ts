@@ -7,7 +7,7 @@ import { type CertifiedExport, differenceOf, proofsFileOf, type Urn } from '../.
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { oneLine } from '../text.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { fetchArchive } from './export.ts'
@@ -29,19 +29,23 @@ export interface VerifiedElection {
   readonly problem: string | undefined
 }
 
-export function verifyElection(uuid: string, options: VerifyOptions, desk: Desk): Promise<VerifiedElection> {
+export function verifyElection(
+  uuid: string,
+  options: VerifyOptions,
+  prompter: Prompter,
+): Promise<VerifiedElection> {
   return withTemporaryFile(async (file) => {
-    const { certified, genesis, urn } = await withNetwork(options, desk, async ({ client }) => {
-      desk.progress('fetching the record of the election, and the head that certifies it')
-      const certified = await fetchArchive(client, uuid, file, desk)
+    const { certified, genesis, urn } = await withNetwork(options, prompter, async ({ client }) => {
+      prompter.progress('fetching the record of the election, and the head that certifies it')
+      const certified = await fetchArchive(client, uuid, file, prompter)
       const urn = await client.urn({ record: certified.record, archive: sourceOfShared(file.shared()) })
       if (!urn.ok && urn.error.code === 'urn-wrong') throw auditFailure(urn.error.detail)
       return { certified, genesis: orFail(await client.genesis()), urn: orFail(urn) }
     })
     const { bytes, record, height } = certified
-    desk.progress(`${bytes} bytes, ${record.ballots} ballots, certified at height ${height}; verifying`)
+    prompter.progress(`${bytes} bytes, ${record.ballots} ballots, certified at height ${height}; verifying`)
     const threads = startAuditThreads(bytes, options.threads)
-    const audit = await timedAudit(file.shared(), desk, threads, desk.signal(), {
+    const audit = await timedAudit(file.shared(), prompter, threads, prompter.signal(), {
       proofs: proofsFileOf(record),
     })
     return { certified, genesis: genesis.at(height), urn, audit, problem: problemOf(certified, audit) }

@@ -4,7 +4,7 @@ import { type CountSettings, countBallots, type Method } from '../../../core/ele
 import { OfficeError, usageError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { ARCHIVE_BYTES_MAX } from '../limits.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { wordKey } from './places.ts'
 import type { Rankings } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
@@ -26,15 +26,15 @@ export interface FileCount extends Counted {
 }
 
 /** Counts a file. Asks the person at the desk first if parts of the file could mean something else. */
-export async function countFile(file: string, options: CountOptions, desk: Desk): Promise<FileCount> {
+export async function countFile(file: string, options: CountOptions, prompter: Prompter): Promise<FileCount> {
   const rankings = await readBytesAs(file, ARCHIVE_BYTES_MAX, (bytes) => readRankings(bytes, options))
   const method = options.method ?? rankings.method
   if (method === undefined)
     throw usageError('say with --method how to count; psephos count --help explains the methods')
   const grades = options.grades ?? rankings.grades ?? []
   const settings = settingsOf(rankings, method, grades, options)
-  if (!rankings.isDoubtful) for (const line of rankings.account) desk.progress(line)
-  else if (!(await desk.confirms(rankings.account)))
+  if (!rankings.isDoubtful) for (const line of rankings.account) prompter.progress(line)
+  else if (!(await prompter.confirms(rankings.account)))
     throw new OfficeError('not-confirmed', `nothing was counted; correct ${file}, then repeat the command`)
   const outcome = countBallots(method, rankings.ballots, settings)
   return { rankings, answers: rankings.answers, method, settings, grades, outcome }

@@ -9,7 +9,7 @@ import { type ElectionDraft, exchangeFault, RELEASE, rulesOf } from '../../../co
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { Pen } from '../offices.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { versionIn } from '../risks.ts'
 import { count } from '../text.ts'
 import { contentOf, exchangeDrafts, uuidOfContents } from './exchange-drafts.ts'
@@ -106,10 +106,10 @@ export async function draftExchanged(
   exchanged: ExchangedDraft,
   pen: Pen,
   timeoutS: number,
-  desk: Pick<Desk, 'progress'>,
+  prompter: Pick<Prompter, 'progress'>,
 ): Promise<number> {
   const { election } = exchanged
-  const known = await draftExchanges(connection, [exchanged], pen, timeoutS, desk)
+  const known = await draftExchanges(connection, [exchanged], pen, timeoutS, prompter)
   if (known.has(election.uuid)) {
     const { record, height } = orFail(await connection.client.election(election.uuid))
     if (!equalBytes(record.administrator, pen.publicKey)) throw idTaken(record)
@@ -119,7 +119,7 @@ export async function draftExchanged(
       `there is another election ${election.uuid}; leave "uuid" out of the draft, or choose another one`,
     )
   }
-  desk.progress(`drafting election ${election.uuid}`)
+  prompter.progress(`drafting election ${election.uuid}`)
   const [final] = await sendDrafts(connection, [election], pen, timeoutS)
   return final?.height ?? 0
 }
@@ -130,7 +130,7 @@ export async function draftExchanges(
   all: readonly ExchangedDraft[],
   pen: Pen,
   timeoutS: number,
-  desk: Pick<Desk, 'progress'>,
+  prompter: Pick<Prompter, 'progress'>,
 ): Promise<ReadonlySet<string>> {
   const known = await knownUuids(connection)
   const missing: ElectionDraft[] = []
@@ -149,7 +149,7 @@ export async function draftExchanges(
   const existing = all.reduce((sum, { exchanges }) => sum + exchanges.length, 0) - missing.length
   const whose = all.length === 1 ? `election ${all[0]!.election.uuid}` : `${all.length} elections`
   const others = existing === 0 ? '' : `; ${existing} ${existing === 1 ? 'is' : 'are'} there already`
-  desk.progress(`drafting ${count(missing.length, 'exchange')} for ${whose}${others}`)
+  prompter.progress(`drafting ${count(missing.length, 'exchange')} for ${whose}${others}`)
   await sendDrafts(connection, missing, pen, timeoutS)
   return known
 }

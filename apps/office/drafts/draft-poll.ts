@@ -4,7 +4,7 @@ import type { ElectionDraft, IdentifiedPoll } from '../../../core/ledger/index.t
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import type { Pen } from '../offices.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { pollOf } from '../records/poll-text.ts'
 import { draftExchanges, type ExchangedDraft, planAll } from './draft-exchanged.ts'
 import { contentOf, exchangePreview, exchangeWarnings, sizesPreview } from './exchange-drafts.ts'
@@ -87,16 +87,16 @@ export async function draftPoll(
   { id, drafts, exchanged }: PlannedPoll,
   pen: Pen,
   timeoutS: number,
-  desk: Pick<Desk, 'progress'>,
+  prompter: Pick<Prompter, 'progress'>,
 ): Promise<DraftedPoll> {
   const known =
     exchanged.length === 0
       ? await knownUuids(connection)
-      : await draftExchanges(connection, exchanged, pen, timeoutS, desk)
+      : await draftExchanges(connection, exchanged, pen, timeoutS, prompter)
   for (const draft of drafts) if (known.has(draft.uuid)) await requireSame(connection, draft, pen)
   if (known.has(id)) await requireOwnId(connection, id, pen)
   const missing = drafts.filter(({ uuid }) => !known.has(uuid))
-  desk.progress(`drafting ${missing.length} elections of poll ${id}`)
+  prompter.progress(`drafting ${missing.length} elections of poll ${id}`)
   await sendDrafts(connection, missing, pen, timeoutS)
   await requireOwnId(connection, id, pen)
   const { electorates } = orFail(await connection.client.poll(id))

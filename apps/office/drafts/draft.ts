@@ -10,7 +10,7 @@ import { DRAFT_BYTES_MAX } from '../limits.ts'
 import { machineTimeZone } from '../local-time.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { readStructured } from '../reading/structured.ts'
 import { custodyText } from '../records/custody.ts'
 import { risksText, versionIn } from '../risks.ts'
@@ -55,12 +55,12 @@ const UNNAMED = '11111111111111'
 export async function draftFromFile(
   file: string,
   options: DraftOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<Drafted | undefined> {
   const json = await readBytesAs(file, DRAFT_BYTES_MAX, readStructured)
   const { draft: content, exchange, ofElectorates } = ofFile(file, withoutExchange(json))
-  const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, desk)
-  const weights = list && { weights: warnOfWeights(list.voters, desk) }
+  const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, prompter)
+  const weights = list && { weights: warnOfWeights(list.voters, prompter) }
   const timeZone = timeZoneOf(json) ?? machineTimeZone()
   const isWanted = async (
     custody: (draft: ElectionDraft) => Custody,
@@ -69,24 +69,24 @@ export async function draftFromFile(
   ): Promise<boolean> => {
     const lines = [...draftPreview(drafts[0]!, timeZone), ...more, ...custodyPreview(drafts, custody)]
     if (options.dryRun === true) {
-      for (const line of lines) desk.progress(line)
+      for (const line of lines) prompter.progress(line)
       return false
     }
-    if (await desk.confirms([...lines, '', 'A draft cannot be changed afterwards.'])) return true
+    if (await prompter.confirms([...lines, '', 'A draft cannot be changed afterwards.'])) return true
     throw new OfficeError('not-confirmed', `nothing was drafted; correct ${file}, then repeat the command`)
   }
   const keepTranslations = async (): Promise<void> => {
     const path = await saveTranslations(json, options.home ?? '.')
     if (path !== undefined)
-      desk.progress(
+      prompter.progress(
         `translations: ${path}. Copy this file to translations/ in the home of each node that serves pages, and beside pages on other servers`,
       )
   }
-  return withOffice('administrator', options, desk, async (connection, administrator, offices) => {
+  return withOffice('administrator', options, prompter, async (connection, administrator, offices) => {
     const genesis = offices.next
     const custody = (draft: ElectionDraft): Custody =>
       custodyOf({ record: { draft, administrator: administrator.publicKey } }, offices)
-    await warnOfRisks(connection, desk)
+    await warnOfRisks(connection, prompter)
     const newUuid = (): string => (exchange === undefined ? createUuid(systemRandom) : UNNAMED)
     const surroundings = { genesis, now: Date.now(), newUuid }
     const { parameters } = genesis
@@ -100,9 +100,9 @@ export async function draftFromFile(
       const planned = await planPoll(connection, administrator, poll, ofElectorates, around, (read) =>
         ofFile(file, read),
       )
-      for (const warning of planned.warnings) desk.warn(warning)
+      for (const warning of planned.warnings) prompter.warn(warning)
       if (!(await isWanted(custody, planned.drafts, pollPreview(planned, timeZone)))) return undefined
-      const drafted = await draftPoll(connection, planned, administrator, options.timeout, desk)
+      const drafted = await draftPoll(connection, planned, administrator, options.timeout, prompter)
       await keepTranslations()
       return { draft: planned.drafts[0]!, poll: drafted, ...weights }
     }
@@ -114,15 +114,15 @@ export async function draftFromFile(
         ofFile(file, read),
       )
       const { election, plan, exchanges } = all
-      for (const warning of exchangeWarnings(plan)) desk.warn(warning)
+      for (const warning of exchangeWarnings(plan)) prompter.warn(warning)
       const preview = [...exchangePreview(plan, election, timeZone), ...sizesPreview(plan)]
       if (!(await isWanted(custody, [election], preview))) return undefined
-      const height = await draftExchanged(connection, all, administrator, options.timeout, desk)
+      const height = await draftExchanged(connection, all, administrator, options.timeout, prompter)
       await keepTranslations()
       return { draft: election, height, exchanges, ...weights }
     }
     if (!(await isWanted(custody, [draft]))) return undefined
-    desk.progress(`drafting election ${draft.uuid}`)
+    prompter.progress(`drafting election ${draft.uuid}`)
     const [final] = await sendDrafts(connection, [draft], administrator, options.timeout)
     await keepTranslations()
     return { draft, height: final!.height, ...weights }
@@ -139,7 +139,7 @@ function custodyPreview(
   return drafts.flatMap(({ name }, i) => ['', `${oneLine(name)}:`, ...texts[i]!])
 }
 
-async function warnOfRisks({ client }: Connection, desk: Desk): Promise<void> {
+async function warnOfRisks({ client }: Connection, prompter: Prompter): Promise<void> {
   const risks = risksText(versionIn(orFail(await client.governance())))
-  if (risks !== undefined) desk.warn(risks)
+  if (risks !== undefined) prompter.warn(risks)
 }

@@ -7,7 +7,7 @@ import { type ElectionRecord, exchangeFault } from '../../../core/ledger/index.t
 import { OfficeError, orFail } from '../error.ts'
 import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { localTime } from '../local-time.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { count } from '../text.ts'
 import { heldExchanges } from '../voters/fixed-registers.ts'
 import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
@@ -25,14 +25,14 @@ export async function requireExchanged(
   uuid: string,
   { file, hash, entries }: OtherRoll,
   options: ListedExchangeOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<boolean> {
   const election = orFail(await client.election(uuid))
-  await requireSoundExchange(client, election.record, { file, entries }, desk)
+  await requireSoundExchange(client, election.record, { file, entries }, prompter)
   const all = orFail(await client.exchanges(election))
   if (all.length === 0) return false
-  const right = await exchangedRoll(uuid, all, options, desk)
-  showExchanges(right, desk)
+  const right = await exchangedRoll(uuid, all, options, prompter)
+  showExchanges(right, prompter)
   if (equalBytes(rollHash(right), hash)) return true
   const textOf = ({ credential, weight }: ExchangedRoll['entries'][number]): string =>
     `${toHex(credential)},${weight}`
@@ -52,7 +52,7 @@ export function isShortExchange({ draft, roll, voted }: ElectionRecord): boolean
 }
 
 /** Asks before a registrar signs a roll without voters who had little time to exchange their tickets. */
-export async function confirmShortExchanges(client: Client, uuid: string, desk: Desk): Promise<void> {
+export async function confirmShortExchanges(client: Client, uuid: string, prompter: Prompter): Promise<void> {
   const election = orFail(await client.election(uuid))
   if (election.record.roll !== undefined) return
   const short = heldExchanges(orFail(await client.exchanges(election))).filter(isShortExchange)
@@ -62,7 +62,7 @@ export async function confirmShortExchanges(client: Client, uuid: string, desk: 
       `for ${durationText(closesAt - opensAt)}, and lacks ${count(roll!.voters - voted, 'voter')}`,
   )
   const what = 'You are about to sign a roll without these voters. Sign only if they had enough time.'
-  if (lines.length === 0 || (await desk.confirms([...lines, what]))) return
+  if (lines.length === 0 || (await prompter.confirms([...lines, what]))) return
   throw new OfficeError(
     'not-confirmed',
     'nothing was signed. Tell the other registrars, and ask the administrator for a new draft',
@@ -77,29 +77,29 @@ export async function confirmReserve(
   client: Client,
   { draft, roll }: ElectionRecord,
   refuses: boolean,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<void> {
   const stated = exchangeIn(draft.questions)
   if (stated?.isReserve !== true || roll !== undefined) return
   const election = orFail(await client.election(stated.election))
   const first = orFail(await client.exchanges(election)).find((one) => isReserveOf(stated, one))
   if (first?.read.record.phase === 'abandoned') return
-  desk.warn(
+  prompter.warn(
     `exchange ${draft.uuid} is a reserve that is not needed so far. With a roll it is decrypted in any case, ` +
       'and the two results show the credentials of voters who are in only one',
   )
-  if (!refuses && (await desk.confirms(['You are about to sign its roll all the same.']))) return
+  if (!refuses && (await prompter.confirms(['You are about to sign its roll all the same.']))) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')
 }
 
 /** Shows the tickets and ballots of each exchange, and warns of voters who are not on the roll. */
-function showExchanges({ exchanges }: ExchangedRoll, desk: Desk): void {
+function showExchanges({ exchanges }: ExchangedRoll, prompter: Prompter): void {
   for (const { uuid, weight, tickets, ballots } of exchanges) {
-    desk.progress(
+    prompter.progress(
       `exchange ${uuid}, weight ${weight}: ${count(tickets, 'ticket')}, ${count(ballots, 'ballot')}`,
     )
     if (ballots < tickets)
-      desk.warn(
+      prompter.warn(
         `${tickets - ballots} of ${count(tickets, 'voter')} of weight ${weight} have no ballot in exchange ${uuid}, ` +
           'so they cannot vote electronically',
       )
@@ -114,7 +114,7 @@ async function requireSoundExchange(
   client: Client,
   record: ElectionRecord,
   { file, entries }: Omit<OtherRoll, 'hash'>,
-  desk: Pick<Desk, 'warn'>,
+  prompter: Pick<Prompter, 'warn'>,
 ): Promise<void> {
   const { uuid, questions } = record.draft
   const stated = exchangeIn(questions)
@@ -133,7 +133,7 @@ async function requireSoundExchange(
   }
   requireOwnTickets(record, { file, entries })
   if (stated.groups > 1 && entries.length < EXCHANGE_VOTERS_MIN)
-    desk.warn(
+    prompter.warn(
       `exchange ${uuid} has only ${count(entries.length, 'ticket')}, ` +
         `because the administrator split the voters into ${stated.groups} groups. ` +
         'Voters hide only within their group, so registrars can tell or guess whose credential is whose. ' +

@@ -15,7 +15,7 @@ import {
 import { auditFailure, type VerifyOptions, verifyElection } from '../audit/verify.ts'
 import { OfficeError } from '../error.ts'
 import { localTime } from '../local-time.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { count, toInteger } from '../text.ts'
 import { abandonedTexts, type Listed, uncountedTexts } from './lost.ts'
 import { type ExchangeView, exchangeView } from './view.ts'
@@ -53,17 +53,17 @@ export async function exchangedRoll(
   uuid: string,
   all: readonly CertifiedExchange[],
   options: ListedExchangeOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<ExchangedRoll> {
   const held: HeldExchange[] = []
   const claims = new Map<string, RollEntry & { readonly closesAt: number }>()
-  for (const text of uncountedTexts(all, options.listed)) desk.warn(text)
+  for (const text of uncountedTexts(all, options.listed)) prompter.warn(text)
   const wanted = heldAmong(uuid, all, options)
-  for (const text of abandonedTexts(all, options.listed)) desk.warn(`${text}. Its voters cannot vote`)
+  for (const text of abandonedTexts(all, options.listed)) prompter.warn(`${text}. Its voters cannot vote`)
   for (const [i, exchange] of wanted.entries()) {
     const { draft, roll } = exchange.read.record
-    desk.progress(`exchange ${draft.uuid}${wanted.length === 1 ? '' : ` (${i + 1} of ${wanted.length})`}`)
-    const { certified, audit, problem } = await verifyElection(draft.uuid, options, desk)
+    prompter.progress(`exchange ${draft.uuid}${wanted.length === 1 ? '' : ` (${i + 1} of ${wanted.length})`}`)
+    const { certified, audit, problem } = await verifyElection(draft.uuid, options, prompter)
     const { credentials: exchanged } = audit.report
     if (problem !== undefined) throw auditFailure(`exchange ${draft.uuid}: ${problem}`)
     if (exchanged === undefined) throw auditFailure(`exchange ${draft.uuid} has no result`)
@@ -86,13 +86,13 @@ export async function exchangedRoll(
   }
   const credentials = [...claims.values()].map(({ credential, weight }) => ({ credential, weight }))
   // If there are no credentials at all, no option helps.
-  if (credentials.length > 0) requireBallots(held, options, desk)
+  if (credentials.length > 0) requireBallots(held, options, prompter)
   const entries = credentials.sort((a, b) => compareCredentials(a.credential, b.credential))
   return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
 }
 
 /** An exchange without ballots keeps all its voters out, like one that was abandoned. */
-function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions, desk: Desk): void {
+function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions, prompter: Prompter): void {
   const texts = held
     .filter(({ tickets, ballots }) => tickets > 0 && ballots === 0)
     .map(
@@ -106,7 +106,7 @@ function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions,
       `${texts.join('; ')}. If they had no fair chance, the election needs a new draft; ` +
         'otherwise go on with --without-abandoned',
     )
-  for (const text of texts) desk.warn(text)
+  for (const text of texts) prompter.warn(text)
 }
 
 /** The Belenios credentials hash of such a roll. */

@@ -21,7 +21,7 @@ import { OfficeError, orFail } from '../error.ts'
 import { makePrivateDirectory, readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import type { Pen } from '../offices.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { comparePeople, finderOf, labelOf, quotedNames } from '../voters/compare.ts'
 import { personKey } from '../voters/directory.ts'
 import { canNote } from '../voters/fixed-registers.ts'
@@ -200,7 +200,7 @@ export interface OtherGroups {
 export async function requireOneGroupEach(
   own: Holders,
   { others, given, list, signer, despiteExchange }: OtherGroups,
-  desk: Pick<Desk, 'warn'>,
+  prompter: Pick<Prompter, 'warn'>,
 ): Promise<readonly string[]> {
   const isUnused = (one: CertifiedExchange): boolean =>
     one.read.record.phase === 'abandoned' ||
@@ -216,12 +216,12 @@ export async function requireOneGroupEach(
       `${twice}. Do not sign; call the registrar who made the rolls. ` +
         'If you are replacing the rolls of all exchanges, add --despite-exchange',
     )
-  if (twice !== undefined) desk.warn(`${twice}.`)
+  if (twice !== undefined) prompter.warn(`${twice}.`)
   whole.push(...noted.filter(({ isWhole }) => isWhole))
   const compared = whole.map(({ uuid, hash }) => rollName(uuid, hash))
   const unknown = rivals.filter((one) => !isAmong(one, compared)).map(({ read }) => read.record.draft.uuid)
   if (unknown.length > 0)
-    desk.warn(
+    prompter.warn(
       'NOT COMPARED: ' +
         `whether these people have second tickets in ${unknown.length} other exchanges of the election: ` +
         `${quotedNames(unknown)}. A roll that is only published can still be replaced. ` +
@@ -236,7 +236,7 @@ export async function warnOfUncomparedGroups(
   client: Client,
   uuid: string,
   key: string,
-  desk: Pick<Desk, 'warn'>,
+  prompter: Pick<Prompter, 'warn'>,
 ): Promise<void> {
   const all = orFail(await client.exchanges(orFail(await client.election(uuid))))
   const held = all.filter(({ read }) => read.record.phase === 'tallied')
@@ -244,7 +244,7 @@ export async function warnOfUncomparedGroups(
   const lines = await comparedLines(key)
   if (lines.some((line) => held.every((one) => isAmong(one, line.split(' '))))) return
   const uuids = held.map(({ read }) => read.record.draft.uuid)
-  desk.warn(
+  prompter.warn(
     'NOT COMPARED: ' +
       `whether a person had tickets in more than one of the exchanges ${quotedNames(uuids)}, and so can vote twice. ` +
       `To compare, run psephos roll sign ${uuids[0]} ROLL --voters FILE --register FILE... ` +

@@ -2,7 +2,7 @@
 
 import { OfficeError, orFail } from '../error.ts'
 import { withNetwork } from '../network.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { writeRoll } from '../voters/credentials.ts'
 import type { VoterOptions } from '../voters/voter-list.ts'
 import { votersIn } from '../voters/voters-in.ts'
@@ -26,10 +26,10 @@ export interface WrittenRoll extends ExchangedRoll {
 export async function writeExchangedRoll(
   uuid: string,
   options: ExchangeRollOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<WrittenRoll> {
-  const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, desk)
-  const all = await withNetwork(options, desk, async ({ client }) =>
+  const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, prompter)
+  const all = await withNetwork(options, prompter, async ({ client }) =>
     orFail(await client.exchanges(orFail(await client.election(uuid)))),
   )
   if (all.length === 0)
@@ -37,7 +37,7 @@ export async function writeExchangedRoll(
       'no-exchange',
       `election ${uuid} was drafted without an exchange; its roll is that of psephos credentials generate, or of the voters who logged in`,
     )
-  const roll = await exchangedRoll(uuid, all, { ...options, listed: list?.voters }, desk)
+  const roll = await exchangedRoll(uuid, all, { ...options, listed: list?.voters }, prompter)
   const eligible = list?.voters.length
   const excess = list && excessOver(list.voters, roll)
   if (excess !== undefined)

@@ -20,7 +20,7 @@ import { readTime } from '../drafts/draft-file.ts'
 import { OfficeError, orFail, usageError } from '../error.ts'
 import { readAs, readBytesAs, requireFree, writeStacks } from '../files.ts'
 import * as limits from '../limits.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { headingKey } from '../reading/headings.ts'
 import { readStructured } from '../reading/structured.ts'
 import { credentialsIn, type PrivateCredential, readCredentials } from '../voters/credentials-file.ts'
@@ -80,7 +80,7 @@ export async function readLetters(
 export async function writeLetters(
   directory: string,
   options: LettersOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<LetterContent & { readonly letters: number; readonly files: readonly string[] }> {
   const { out } = options
   await requireFree(out)
@@ -89,12 +89,12 @@ export async function writeLetters(
   const files = await writeStacks(
     out,
     { pages: voters.length, most: limits.LETTERS_IN_FILE_MAX },
-    (from, upTo) => lettersOf(ready, { from, upTo }, desk),
+    (from, upTo) => lettersOf(ready, { from, upTo }, prompter),
     0o600,
   )
-  warnOfAddress(content, desk)
+  warnOfAddress(content, prompter)
   if (voters.length < roll.voters)
-    desk.warn(`the roll has ${roll.voters} voters, but only ${voters.length} of them got a letter`)
+    prompter.warn(`the roll has ${roll.voters} voters, but only ${voters.length} of them got a letter`)
   return { ...content, letters: voters.length, files }
 }
 
@@ -188,12 +188,12 @@ function requireFields(
 }
 
 /** Warns if only a camera finds the voters' page. */
-function warnOfAddress({ pages, template }: LetterContent, desk: Desk): void {
+function warnOfAddress({ pages, template }: LetterContent, prompter: Prompter): void {
   if (pages === undefined || hasField(template, 'page') || hasField(template, 'where')) return
   const { host } = new URL(pages.link)
   const texts = template.flatMap(({ lines }) => lines.flat()).map((part) => ('text' in part ? part.text : ''))
   if (!texts.some((text) => text.toLowerCase().includes(host)))
-    desk.warn(
+    prompter.warn(
       "the text of the letters does not name your voters' page, so people can only scan it; add {page} to the template",
     )
 }
@@ -259,15 +259,16 @@ async function readElection(path: string): Promise<
 export function* lettersOf(
   { content, voters, roll }: ReadyLetters,
   { from, upTo }: { readonly from: number; readonly upTo: number },
-  desk: Pick<Desk, 'signal' | 'progress'>,
+  prompter: Pick<Prompter, 'signal' | 'progress'>,
 ): Generator<string> {
-  const signal = desk.signal()
+  const signal = prompter.signal()
   const part = upTo - from < voters.length ? `, ${from + 1} to ${upTo} of ${voters.length}` : ''
   yield lettersHead(content, upTo - from, part)
   for (let i = from; i < upTo; i++) {
     const voter = voters[i]!
     if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request; no letters were written')
-    if (i > 0 && i % limits.LETTERS_PROGRESS_EVERY === 0) desk.progress(`letters: ${i} of ${voters.length}`)
+    if (i > 0 && i % limits.LETTERS_PROGRESS_EVERY === 0)
+      prompter.progress(`letters: ${i} of ${voters.length}`)
     const credential = publicCredential(credentialSecret(content.uuid, voter.credential))
     if (placeOnRoll(roll, credential) === undefined)
       throw new OfficeError(

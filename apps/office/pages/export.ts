@@ -7,7 +7,7 @@ import { PAGES_SETTINGS, type PagesSettings, pagesFaults, type Site } from '../.
 import { OfficeError, usageError } from '../error.ts'
 import { readInput, replaceFile, unwritable } from '../files.ts'
 import { GENESIS_BYTES_MAX } from '../limits.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { MANIFEST_FILE, releasedFiles } from './release.ts'
 import { MARK, serverFiles } from './server-files.ts'
 
@@ -43,7 +43,7 @@ export interface Exported {
 export async function exportPages(
   directory: string,
   options: ExportOptions,
-  desk: Pick<Desk, 'agrees' | 'warn'>,
+  prompter: Pick<Prompter, 'agrees' | 'warn'>,
 ): Promise<Exported> {
   const { site, genesis } = await siteOf(options)
   const files = await releasedFiles({ site, genesis, address: options.address })
@@ -53,7 +53,7 @@ export async function exportPages(
   for (const [name, text] of serverFiles(files, path)) {
     const isForeign = present.has(name) && !(await isOwn(join(directory, name)))
     if (isForeign)
-      desk.warn(
+      prompter.warn(
         `${join(directory, name)} is not from psephos and stays: add what is in ${name}.psephos to it`,
       )
     contents.set(isForeign ? `${name}.psephos` : name, utf8(text))
@@ -71,7 +71,7 @@ export async function exportPages(
     unchanged: found.filter((name) => !replaced.includes(name)),
     others: [...present].filter((name) => !contents.has(name)),
   }
-  if (plan.replaced.length > 0 && !(await desk.agrees(preview(directory, plan.replaced, present))))
+  if (plan.replaced.length > 0 && !(await prompter.agrees(preview(directory, plan.replaced, present))))
     return { ...plan, done: false }
   await mkdir(directory, { recursive: true }).catch(unwritable(directory))
   // The pages come last, so that a page never names a file that is still missing.

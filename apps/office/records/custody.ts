@@ -2,7 +2,7 @@
 import { custodyLines } from '../../../client/custody/index.ts'
 import type { Client, Custody } from '../../../client/index.ts'
 import { OfficeError } from '../error.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 
 /** Returns all sentences, the dangers first. */
 export function custodyText(custody: Custody): readonly string[] {
@@ -11,18 +11,18 @@ export function custodyText(custody: Custody): readonly string[] {
 }
 
 /** Tells a voter who can decrypt. If that cannot be read, the voter can still go on. */
-export async function tellCustody(client: Client, uuid: string, desk: Desk): Promise<void> {
+export async function tellCustody(client: Client, uuid: string, prompter: Prompter): Promise<void> {
   const custody = await client.custody(uuid)
-  if (custody.ok) for (const line of custodyText(custody.value)) desk.progress(line)
-  else desk.progress(`could not find out who can decrypt: ${custody.error.detail}`)
+  if (custody.ok) for (const line of custodyText(custody.value)) prompter.progress(line)
+  else prompter.progress(`could not find out who can decrypt: ${custody.error.detail}`)
 }
 
 /** Shows the sentences to a registrar who is about to sign a roll. Asks if outside trustees suffice. */
-export async function showBeforeSigning(custody: Custody, desk: Desk): Promise<void> {
-  for (const line of custodyText(custody)) desk.progress(line)
+export async function showBeforeSigning(custody: Custody, prompter: Prompter): Promise<void> {
+  for (const line of custodyText(custody)) prompter.progress(line)
   if (!custody.outsideSuffice) return
   if (
-    await desk.confirms([
+    await prompter.confirms([
       'You are about to sign this roll, although the outside trustees could read every ballot.',
     ])
   )

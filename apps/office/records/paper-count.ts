@@ -15,7 +15,7 @@ import { readBytesAs } from '../files.ts'
 import { PAPER_COUNT_BYTES_MAX } from '../limits.ts'
 import { nameOf } from '../names.ts'
 import { type OfficeOptions, withOffice } from '../offices.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { readStructured } from '../reading/structured.ts'
 import { oneLine } from '../text.ts'
 import { sendAndWait } from '../transact.ts'
@@ -55,10 +55,10 @@ export async function statePaperCount(
   uuid: string,
   file: string,
   options: OfficeOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<StatedCount> {
   const totals = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, readPaperCount)
-  return statePaperTotals(uuid, totals, options, desk)
+  return statePaperTotals(uuid, totals, options, prompter)
 }
 
 const REVEALING =
@@ -70,49 +70,57 @@ export function statePaperTotals(
   uuid: string,
   totals: PaperTotals,
   options: OfficeOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<StatedCount> {
-  return withOffice('registrar', options, desk, async (connection, { publicKey, privateKey }, genesis) => {
-    const by = nameOf(genesis, 'registrar', publicKey)
-    const { record } = orFail(await connection.client.election(uuid))
-    const last = lastTotals(record, publicKey)
-    const outcome = (now: ElectionRecord): StatedCount => {
-      return { totals, by, record: now, genesis, fate: fateOf(now, lastTotals(now, publicKey)!) }
-    }
-    const isSame = last !== undefined && areSameTotals(last.totals, totals)
-    if (isSame && fateOf(record, last) !== 'overruled') return outcome(record)
-    const agreed = agreedTotals(record)
-    const understood = [
-      `${totals.ballots} paper ballots of the election "${oneLine(record.draft.name)}":`,
-      ...countLines(record, totals),
-      ...(last === undefined || isSame
-        ? []
-        : [
-            `This replaces your earlier count of ${last.totals.ballots} ballots:`,
-            ...countLines(record, last.totals),
-          ]),
-      ...(agreed === undefined || areSameTotals(agreed, totals)
-        ? []
-        : [
-            `The registrars have agreed on another count, of ${agreed.ballots} ballots:`,
-            ...countLines(record, agreed),
-          ]),
-    ]
-    if (revealsVotes(totals)) desk.warn(REVEALING)
-    if (!(await desk.confirms(understood)))
-      throw new OfficeError('not-confirmed', 'no count was stated; correct the totals, then state them again')
-    const number = (last?.number ?? 0) + 1
-    const body = { kind: 'paperTotals', uuid, registrar: publicKey, number, totals } as const
-    const transaction = signTransaction(connection.trust.networkId, body, privateKey)
-    const isStated = (read: ElectionRecord): boolean => (lastTotals(read, publicKey)?.number ?? 0) >= number
-    const after = await sendAndWait(connection, uuid, [transaction], isStated, options.timeout)
-    if (!areSameTotals(lastTotals(after.record, publicKey)!.totals, totals))
-      throw new OfficeError(
-        'stale-totals',
-        'an earlier count of yours became final first; state these totals again',
-      )
-    return outcome(after.record)
-  })
+  return withOffice(
+    'registrar',
+    options,
+    prompter,
+    async (connection, { publicKey, privateKey }, genesis) => {
+      const by = nameOf(genesis, 'registrar', publicKey)
+      const { record } = orFail(await connection.client.election(uuid))
+      const last = lastTotals(record, publicKey)
+      const outcome = (now: ElectionRecord): StatedCount => {
+        return { totals, by, record: now, genesis, fate: fateOf(now, lastTotals(now, publicKey)!) }
+      }
+      const isSame = last !== undefined && areSameTotals(last.totals, totals)
+      if (isSame && fateOf(record, last) !== 'overruled') return outcome(record)
+      const agreed = agreedTotals(record)
+      const understood = [
+        `${totals.ballots} paper ballots of the election "${oneLine(record.draft.name)}":`,
+        ...countLines(record, totals),
+        ...(last === undefined || isSame
+          ? []
+          : [
+              `This replaces your earlier count of ${last.totals.ballots} ballots:`,
+              ...countLines(record, last.totals),
+            ]),
+        ...(agreed === undefined || areSameTotals(agreed, totals)
+          ? []
+          : [
+              `The registrars have agreed on another count, of ${agreed.ballots} ballots:`,
+              ...countLines(record, agreed),
+            ]),
+      ]
+      if (revealsVotes(totals)) prompter.warn(REVEALING)
+      if (!(await prompter.confirms(understood)))
+        throw new OfficeError(
+          'not-confirmed',
+          'no count was stated; correct the totals, then state them again',
+        )
+      const number = (last?.number ?? 0) + 1
+      const body = { kind: 'paperTotals', uuid, registrar: publicKey, number, totals } as const
+      const transaction = signTransaction(connection.trust.networkId, body, privateKey)
+      const isStated = (read: ElectionRecord): boolean => (lastTotals(read, publicKey)?.number ?? 0) >= number
+      const after = await sendAndWait(connection, uuid, [transaction], isStated, options.timeout)
+      if (!areSameTotals(lastTotals(after.record, publicKey)!.totals, totals))
+        throw new OfficeError(
+          'stale-totals',
+          'an earlier count of yours became final first; state these totals again',
+        )
+      return outcome(after.record)
+    },
+  )
 }
 
 function countLines({ draft }: ElectionRecord, { counts }: PaperTotals): readonly string[] {

@@ -10,7 +10,7 @@ import type { ElectionDraft, ElectionSummary, PaperTotals } from '../../../core/
 import { electorateUuid, isIdTaken, isPollId, pollIdIn } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { localTime } from '../local-time.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { oneLine, pairs, table, toIntegers } from '../text.ts'
 import { electionJson, turnout, whyNoResult } from './election-text.ts'
 import { paperText } from './paper-text.ts'
@@ -57,11 +57,11 @@ export function descriptionWarnings({
 }
 
 /** Warns a registrar if this election is part of a poll with different descriptions. */
-export async function warnOfDescriptions(client: Client, uuid: string, desk: Desk): Promise<void> {
+export async function warnOfDescriptions(client: Client, uuid: string, prompter: Prompter): Promise<void> {
   const id = pollIdIn(uuid)
   const poll = id === undefined ? undefined : await client.poll(id)
   if (poll?.ok && poll.value.electorates.some(({ read }) => read.record.draft.uuid === uuid))
-    for (const line of descriptionWarnings(poll.value)) desk.warn(line)
+    for (const line of descriptionWarnings(poll.value)) prompter.warn(line)
 }
 
 export function pollText(poll: CertifiedPoll): string {

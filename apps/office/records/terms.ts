@@ -5,7 +5,7 @@ import { draftPreview, durationText } from '../drafts/preview.ts'
 import { OfficeError } from '../error.ts'
 import { VOTING_FAIR_MS } from '../limits.ts'
 import { machineTimeZone } from '../local-time.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { oneLine } from '../text.ts'
 
 /** The blocks of Unicode whose characters are written from right to left. */
@@ -16,32 +16,32 @@ export function isShortElection({ opensAt, closesAt }: ElectionDraft): boolean {
 }
 
 /** Shows the name, the questions and the times. The times come last, so that no text can push them away. */
-export function showTerms(draft: ElectionDraft, desk: Desk): void {
+export function showTerms(draft: ElectionDraft, prompter: Prompter): void {
   const { uuid, description, opensAt, closesAt } = draft
-  desk.progress(`The network has election ${uuid} as follows. Compare it with what voters are told.`)
+  prompter.progress(`The network has election ${uuid} as follows. Compare it with what voters are told.`)
   const lines = draftPreview({ ...draft, description: oneLine(description) }, machineTimeZone())
-  for (const line of lines) desk.progress(line === '' ? line : `  ${line}`)
+  for (const line of lines) prompter.progress(line === '' ? line : `  ${line}`)
   if (lines.some((line) => RIGHT_TO_LEFT.test(line)))
-    desk.progress(
+    prompter.progress(
       'Some characters are written from RIGHT TO LEFT, so voters may see the words in another order than ' +
         "this terminal. Read the texts on the observers' page or at the desk.",
     )
   if (readDescription(description).file !== undefined)
-    desk.progress(
+    prompter.progress(
       'It has TRANSLATIONS, which are not shown here and can mislead voters. ' +
         "Read them on the observers' page. Do not sign while that page lacks them.",
     )
   if (isShortElection(draft))
-    desk.progress(`Voters have LESS THAN A DAY: it is open for ${durationText(closesAt - opensAt)}.`)
+    prompter.progress(`Voters have LESS THAN A DAY: it is open for ${durationText(closesAt - opensAt)}.`)
 }
 
 /** Shows the terms to a registrar who is about to sign a roll. Asks at a terminal before it goes on. */
-export async function confirmTerms({ draft, roll }: ElectionRecord, desk: Desk): Promise<void> {
-  showTerms(draft, desk)
+export async function confirmTerms({ draft, roll }: ElectionRecord, prompter: Prompter): Promise<void> {
+  showTerms(draft, prompter)
   if (roll !== undefined) return
   const what =
     'You are about to sign this roll. Sign only if voters were told the same, and have enough time.'
-  if (await desk.confirms([what])) return
+  if (await prompter.confirms([what])) return
   throw new OfficeError(
     'not-confirmed',
     'nothing was signed. Tell the other registrars, and ask the administrator for a new draft',

@@ -16,7 +16,7 @@ import { problemOf } from '../audit/verify.ts'
 import { OfficeError, orFail } from '../error.ts'
 import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../files.ts'
 import type { Connection } from '../network.ts'
-import { type Desk, partOf } from '../prompter.ts'
+import { type Prompter, partOf } from '../prompter.ts'
 import { descriptionWarnings } from '../records/poll-text.ts'
 import { archiveFacts } from './archive.ts'
 import type { ReportContent } from './figures.ts'
@@ -36,10 +36,10 @@ export async function reportElection(
   uuid: string,
   file: string,
   network: Network,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<CertifiedContent> {
   await requireFree(file)
-  const content = await contentOf(uuid, network, desk)
+  const content = await contentOf(uuid, network, prompter)
   await writeNewFile(file, reportPage(content), 0o644)
   return content
 }
@@ -52,9 +52,9 @@ export async function keepRecord(
   uuid: string,
   files: { readonly report: string; readonly archive: string },
   network: Network,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<CertifiedContent> {
-  const content = await contentOf(uuid, network, desk, (archive) => copyTo(files.archive, archive))
+  const content = await contentOf(uuid, network, prompter, (archive) => copyTo(files.archive, archive))
   await writeProofs(files.archive, proofsFileOf(content.chain.records.read.record))
   await replaceFile(files.report, reportPage(content))
   return content
@@ -75,13 +75,13 @@ export async function reportPoll(
   poll: CertifiedPoll,
   file: string,
   network: Network,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<{ readonly problem?: string }> {
   await requireFree(file)
   const contents: ReportContent[] = []
   for (const { name, read } of poll.electorates) {
-    desk.progress(`${name}:`)
-    contents.push(await contentOf(read.record.draft.uuid, network, desk))
+    prompter.progress(`${name}:`)
+    contents.push(await contentOf(read.record.draft.uuid, network, prompter))
   }
   const names = poll.electorates.map(({ name }) => name)
   const warnings = descriptionWarnings(poll)
@@ -96,16 +96,16 @@ export async function reportPoll(
 function contentOf(
   uuid: string,
   { client, trust }: Network,
-  desk: Desk,
+  prompter: Prompter,
   keep?: (archive: ByteSource) => Promise<void>,
 ): Promise<CertifiedContent> {
   return withTemporaryFile(async (archive) => {
-    desk.progress('fetching the acts and the public record of the election, and verifying them')
-    const { records, certified } = await readAtOnce(client, uuid, archive, partOf(desk, 0, 0.5))
+    prompter.progress('fetching the acts and the public record of the election, and verifying them')
+    const { records, certified } = await readAtOnce(client, uuid, archive, partOf(prompter, 0, 0.5))
     const chain = { records, trust }
     if (certified === undefined) return { chain }
     const proofs = proofsFileOf(certified.record)
-    const audit = await timedAudit(archive.shared(), partOf(desk, 0.5, 1), undefined, desk.signal(), {
+    const audit = await timedAudit(archive.shared(), partOf(prompter, 0.5, 1), undefined, prompter.signal(), {
       proofs,
     })
     const problem = problemOf(certified, audit)
@@ -125,14 +125,14 @@ async function readAtOnce(
   client: Client,
   uuid: string,
   archive: TemporaryFile,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<{ readonly records: ElectionRecords; readonly certified?: CertifiedExport }> {
   for (let tries = 0; tries < TRIES_MAX; tries++) {
     const records = orFail(await client.records(uuid))
     const { record } = records.read
     if (record.board === undefined) return { records }
     await archive.restart()
-    const certified = await fetchArchive(client, uuid, archive, desk)
+    const certified = await fetchArchive(client, uuid, archive, prompter)
     const { phase, decryptions } = certified.record
     if (phase !== record.phase || decryptions.length !== record.decryptions.length) continue
     // More ballots may have arrived in between, so the report uses the record that belongs to the archive.

@@ -5,7 +5,7 @@ import { readArchivedRankings } from '../counting/archive.ts'
 import { ofFile } from '../error.ts'
 import { readInput, requireFree, writeStacks } from '../files.ts'
 import { ARCHIVE_BYTES_MAX, BALLOTS_IN_FILE_MAX } from '../limits.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { archiveFacts } from './archive.ts'
 import { type BallotsContent, ballotsFile } from './ballots-page.ts'
 
@@ -23,10 +23,10 @@ export interface PrintedBallots extends BallotsContent {
 export async function printBallots(
   file: string,
   { out, question }: PrintOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<PrintedBallots> {
   await requireFree(out)
-  const { report } = await auditFile(file, {}, desk)
+  const { report } = await auditFile(file, {}, prompter)
   requireSound(file, report)
   const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
   const { title = '', answers, ballots, grades, method } = ofFile(file, readArchivedRankings(bytes, question))

@@ -7,7 +7,7 @@ import { orFail } from '../error.ts'
 import { requireFree } from '../files.ts'
 import type { NetworkOptions } from '../network.ts'
 import { withOffice } from '../offices.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { writeTable } from '../spreadsheet.ts'
 import { tableFormatOf } from '../table-format.ts'
 import { type Participant, readParticipation } from './participation.ts'
@@ -46,18 +46,18 @@ export interface Attendance {
 export async function checkAttendanceRegister(
   uuid: string,
   { key, register, ...network }: AttendanceOptions & { readonly key?: string },
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<void> {
   const advice = 'so no list was written. Give that register'
   const isChecked =
     key !== undefined &&
-    (await withOffice('registrar', { ...network, key, timeout: 0 }, desk, async (connection, pen) => {
+    (await withOffice('registrar', { ...network, key, timeout: 0 }, prompter, async (connection, pen) => {
       const election = orFail(await connection.client.election(uuid))
       const doubts = await checkRegisters(connection, election, pen, { key, register: [register] }, advice)
       return doubts.length === 0
     }))
   if (!isChecked)
-    desk.warn(
+    prompter.warn(
       'NOT CHECKED: whether this is the register from the time when the roll was signed. With a newer one, ' +
         'its maker chooses who is listed. If you signed with --register, add --key.',
     )
@@ -67,12 +67,12 @@ export async function checkAttendanceRegister(
 export async function writeAttendance(
   uuid: string,
   { register, out, ...network }: AttendanceOptions,
-  desk: Desk,
+  prompter: Prompter,
   texts: AttendanceTexts = ENGLISH,
 ): Promise<Attendance> {
   tableFormatOf(out)
   await requireFree(out)
-  const voters = await readParticipation(uuid, register, network, desk)
+  const voters = await readParticipation(uuid, register, network, prompter)
   const { heading, rows } = attendanceTable(voters, texts)
   await writeTable(out, heading, rows, 0o600)
   const count = (wanted: Participant['way']): number => voters.filter(({ way }) => way === wanted).length

@@ -10,7 +10,7 @@ import type { Enrolment, RollEntry } from '../../../core/election/index.ts'
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { ENROLMENTS_BYTES_MAX } from '../limits.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import {
   type CredentialsOptions,
   entriesOf,
@@ -57,14 +57,14 @@ export interface CollectedRoll {
 export async function collectRoll(
   files: readonly string[],
   options: CollectOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<CollectedRoll | { readonly faults: readonly string[] }> {
   const { election: uuid, out, missing: choice } = options
   requireUuid(uuid)
   const linkOf = linksFor(options)
-  const list = await votersIn(options.voters, options, desk)
+  const list = await votersIn(options.voters, options, prompter)
   const { voters, lines, isWeighted } = list
-  const { accepted, faults, named, matches } = judge(options, list, await readAll(files), desk)
+  const { accepted, faults, named, matches } = judge(options, list, await readAll(files), prompter)
   const silent = voters.flatMap((voter, i) =>
     choice !== undefined || named.has(voter)
       ? []
@@ -79,7 +79,7 @@ export async function collectRoll(
     return one === undefined ? [] : [{ credential: one.enrolment.credential, weight: voter.weight }]
   })
   const issuedTo = choice === 'issue' ? missing : []
-  const made = await issueWithProgress(uuid, issuedTo, desk)
+  const made = await issueWithProgress(uuid, issuedTo, prompter)
   const entries = [...enrolled, ...entriesOf(issuedTo, made)]
   if (entries.length === 0)
     throw new OfficeError(
@@ -90,7 +90,7 @@ export async function collectRoll(
   const written = issuedTo.length > 0 && {
     files: await writeIssued(out, table, made, { ...options, linkOf }),
   }
-  warnOfSharedFiles(matches, desk)
+  warnOfSharedFiles(matches, prompter)
   const roll = await writeRoll(out, entries, isWeighted)
   return {
     voters: entries.length,
@@ -101,7 +101,7 @@ export async function collectRoll(
     matches,
     matchesFile: await writeMatches(out, matches, options.format),
     ...written,
-    weights: warnOfWeights(entries, desk),
+    weights: warnOfWeights(entries, prompter),
   }
 }
 
@@ -134,7 +134,7 @@ function judge(
   { election: uuid, hiddenRows }: CollectOptions,
   { voters }: VoterList,
   entries: readonly FiledEntry[],
-  desk: Desk,
+  prompter: Prompter,
 ): Judgement {
   const known = new Directory(voters)
   const accepted = new Map<Voter, Accepted>()
@@ -146,7 +146,7 @@ function judge(
   for (const [i, entry] of entries.entries()) {
     const { file, enrolment, isHidden = false } = entry
     const place = `${file}: ${entry.place}`
-    if (i > 0 && i % PROGRESS_EVERY === 0) desk.progress(`entries: ${i} verified`)
+    if (i > 0 && i % PROGRESS_EVERY === 0) prompter.progress(`entries: ${i} verified`)
     if (enrolment === undefined) {
       faults.push(
         `${place}: this is not a complete entry; ask the voter for what "psephos credentials enrol" printed`,

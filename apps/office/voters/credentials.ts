@@ -15,7 +15,7 @@ import { usageError } from '../error.ts'
 import { fileName, makePrivateDirectory, writeNewFile } from '../files.ts'
 import { readPages } from '../letters/voters-page.ts'
 import { LETTERS_MAX } from '../limits.ts'
-import { type Desk, slowProgress } from '../prompter.ts'
+import { type Prompter, slowProgress } from '../prompter.ts'
 import { kindOf } from '../reading/headings.ts'
 import { writeTable } from '../spreadsheet.ts'
 import type { TableFormat } from '../table-format.ts'
@@ -78,7 +78,7 @@ export const PROGRESS_EVERY = 5000
 /** Reads the voters, and writes their credentials and the roll. */
 export async function generateCredentials(
   options: CredentialsOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<{
   readonly voters: number
   readonly totalWeight: bigint
@@ -91,9 +91,9 @@ export async function generateCredentials(
   const { election: uuid, reserve, out } = options
   for (const one of [uuid, reserve]) if (one !== undefined) requireUuid(one)
   const linkOf = linksFor(options)
-  const table = await tableIn(options, desk)
+  const table = await tableIn(options, prompter)
   const { voters, isWeighted } = table
-  const made = await issueWithProgress(uuid, voters, desk)
+  const made = await issueWithProgress(uuid, voters, prompter)
   const inReserve = reserve === undefined ? undefined : pointsFor(reserve, made.credentials)
   const files = await writeIssued(out, table, made, { ...options, linkOf, inReserve })
   const roll = await writeRoll(out, entriesOf(voters, made), isWeighted)
@@ -103,7 +103,7 @@ export async function generateCredentials(
   return {
     ...{ voters: voters.length, totalWeight, isWeighted, roll, files },
     ...(reserveRoll !== undefined && { reserveRoll }),
-    weights: warnOfWeights(voters, desk),
+    weights: warnOfWeights(voters, prompter),
   }
 }
 
@@ -114,8 +114,8 @@ export function linksFor({ page, election }: CredentialsOptions): LinkOf | undef
   return (credential) => letterLink(link, election, credential)
 }
 
-async function tableIn(options: CredentialsOptions, desk: Desk): Promise<VoterTable> {
-  return tableOf(await votersIn(options.voters, options, desk))
+async function tableIn(options: CredentialsOptions, prompter: Prompter): Promise<VoterTable> {
+  return tableOf(await votersIn(options.voters, options, prompter))
 }
 
 /** Returns what files for voters need of a list, without its cells, which take much memory. */
@@ -133,13 +133,13 @@ export function tableOf({ voters, isWeighted, otherColumns, layout }: VoterList)
 export async function issueWithProgress(
   uuid: string,
   { length: count }: readonly Voter[],
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<NewCredentials> {
-  const tell = slowProgress(desk)
+  const tell = slowProgress(prompter)
   return issueOnThreads(
     { uuid, count },
     (done) => tell(() => `credentials: ${done} of ${count}`),
-    desk.signal(),
+    prompter.signal(),
   )
 }
 

@@ -4,7 +4,7 @@ import type { Client } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { interrupted, OfficeError, orFail } from '../error.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import type { PaperVoter } from './paper-voters.ts'
 
 /** Voters that are asked about at once: few enough for one node. */
@@ -39,12 +39,12 @@ export function votedTwice(
   uuid: string,
   voters: readonly (PaperVoter & { readonly isTicket?: boolean | undefined })[],
   options: NetworkOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<readonly PaperVoter[]> {
-  return withNetwork(options, desk, async ({ client }) => {
+  return withNetwork(options, prompter, async ({ client }) => {
     const twice: PaperVoter[] = []
     for (let from = 0; from < voters.length; from += AT_ONCE) {
-      if (desk.signal().aborted) interrupted(desk.signal().reason)
+      if (prompter.signal().aborted) interrupted(prompter.signal().reason)
       const some = voters.slice(from, from + AT_ONCE)
       const standings = await Promise.all(some.map(({ credential }) => client.voter(uuid, credential)))
       const found = standings.map(orFail)

@@ -16,7 +16,7 @@ import { OfficeError } from '../error.ts'
 import { readText, replaceFile } from '../files.ts'
 import { ROLL_BYTES_MAX } from '../limits.ts'
 import type { Pen } from '../offices.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { personKey } from './directory.ts'
 import type { Registered } from './register.ts'
 
@@ -58,7 +58,7 @@ export async function fixRegisters(
   record: ElectionRecord,
   rollHash: Uint8Array,
   fingerprints: readonly string[],
-  desk: Pick<Desk, 'warn'>,
+  prompter: Pick<Prompter, 'warn'>,
 ): Promise<void> {
   const roll = `${record.draft.uuid} ${toHex(rollHash)} `
   const added = fingerprints.map((fingerprint) => `${roll}${fingerprint}`)
@@ -72,7 +72,7 @@ export async function fixRegisters(
         'A later register could give one voter the credential of another, so ask its maker why it differs',
     )
   const warn = (reason: string): void =>
-    desk.warn(
+    prompter.warn(
       `the register is not noted, because ${reason}. ` +
         'So psephos roll strike cannot check that it gets the same one; ' +
         'keep it where no other registrar can change it.',

@@ -9,7 +9,7 @@ import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../error.ts'
 import { unreadable } from '../files.ts'
 import { LETTERS_HEAD_BYTES, LETTERS_MARK } from '../letters/page.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { MATCHES_FILES } from './matches.ts'
 
 const CREDENTIALS: readonly string[] = ['credentials.csv', 'credentials.xlsx']
@@ -48,7 +48,7 @@ export async function registersIn(directory: string): Promise<readonly string[]>
 export async function forgetCredentials(
   directory: string,
   { keepRegister = false }: { readonly keepRegister?: boolean },
-  desk: Pick<Desk, 'agrees'>,
+  prompter: Pick<Prompter, 'agrees'>,
 ): Promise<{ readonly files: number; readonly done: boolean }> {
   const places = await placesIn(directory)
   const found = await Promise.all(places.map((place) => privateFilesOf(place, keepRegister)))
@@ -61,7 +61,7 @@ export async function forgetCredentials(
     ...(single.length > 0 ? [`  ${join(places[i]!, 'voters')}/  ${single.length} files, one per voter`] : []),
   ])
   const loss = keepRegister ? LOSS.replace(LOST_REGISTER, '') : LOSS
-  if (!(await desk.agrees(`These files will be deleted:\n${names.join('\n')}\n\n${loss}`)))
+  if (!(await prompter.agrees(`These files will be deleted:\n${names.join('\n')}\n\n${loss}`)))
     return { files: files.length, done: false }
   await deletePrivate(files)
   // The directory stays if it contains other files.

@@ -4,7 +4,7 @@
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { writeTable } from '../spreadsheet.ts'
 import { TABLE_FORMATS, type TableFormat } from '../table-format.ts'
 import { printable } from '../text.ts'
@@ -58,7 +58,7 @@ export async function writeMatches(
 }
 
 /** Warns of each file with more than one entry. A single file is the clerk's own collection. */
-export function warnOfSharedFiles(matches: readonly Match[], desk: Pick<Desk, 'warn'>): void {
+export function warnOfSharedFiles(matches: readonly Match[], prompter: Pick<Prompter, 'warn'>): void {
   const files = new Map<string, Match[]>()
   for (const match of matches) {
     if (!files.has(match.file)) files.set(match.file, [])
@@ -69,7 +69,7 @@ export function warnOfSharedFiles(matches: readonly Match[], desk: Pick<Desk, 'w
     if (voters.length < 2) continue
     const names = voters.slice(0, MATCHES_SHOWN_MAX).map(voterText)
     const more = voters.length > names.length ? ` and ${voters.length - names.length} more` : ''
-    desk.warn(
+    prompter.warn(
       `one file enrols ${voters.length} voters: ${names.join(', ')}${more}. ` +
         `If one voter sent it, leave it out and collect again. The file is ${fileText(file)}`,
     )

@@ -6,7 +6,7 @@ import { fromHex, toHex } from '../../../core/base/index.ts'
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { PAPER_FAULTS_MAX, VOTERS_BYTES_MAX } from '../limits.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { cellsOf, labelOf } from './compare.ts'
 import type { Person } from './directory.ts'
 import { enrolledBeside, missingBeside } from './missing.ts'
@@ -61,7 +61,7 @@ export async function readPaperVoters(
   file: string,
   registers: readonly string[],
   options: PaperOptions,
-  desk: Pick<Desk, 'confirms'>,
+  prompter: Pick<Prompter, 'confirms'>,
 ): Promise<readonly PaperVoter[]> {
   const { station } = options
   if (station !== undefined) {
@@ -74,7 +74,7 @@ export async function readPaperVoters(
       ]),
     )
   }
-  const list = await votersIn(file, options, desk)
+  const list = await votersIn(file, options, prompter)
   const people = await readRegisters(uuid, registers)
   const holderOf = holdersAmong(people)
   const all = await listedVoters(registers, options)

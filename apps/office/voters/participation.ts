@@ -11,7 +11,7 @@ import { sourceOfShared } from '../audit/file-source.ts'
 import { withTemporaryFile } from '../audit/temporary-file.ts'
 import { OfficeError, ofFile, orFail } from '../error.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import type { Person } from './directory.ts'
 import { readRegister } from './register.ts'
 
@@ -30,11 +30,11 @@ export async function readParticipation(
   uuid: string,
   register: string,
   options: NetworkOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<readonly Participant[]> {
   const people = await readRegister(uuid, register)
-  return withNetwork(options, desk, async ({ client }) => {
-    const electronic = await voterCredentials(client, uuid, desk)
+  return withNetwork(options, prompter, async ({ client }) => {
+    const electronic = await voterCredentials(client, uuid, prompter)
     // Read after the ballots: a voter who is struck off meanwhile is one on paper.
     const paper = orFail(await client.struckOff(uuid))
     const voters = people.map(({ credentialOf, ...person }): Participant => {
@@ -56,12 +56,16 @@ export async function readParticipation(
 const SORTING_TIMEOUT_MS = 60_000
 
 /** The public credentials, in hexadecimal, that have a ballot on the board. Empty before the opening. */
-async function voterCredentials(client: Client, uuid: string, desk: Desk): Promise<ReadonlySet<string>> {
+async function voterCredentials(
+  client: Client,
+  uuid: string,
+  prompter: Prompter,
+): Promise<ReadonlySet<string>> {
   const isWhole = ({ phase }: ElectionRecord): boolean => phase !== 'sorting'
   const { board, ballots } = orFail(await client.waitFor(uuid, isWhole, SORTING_TIMEOUT_MS)).record
   if (board === undefined || ballots === 0) return new Set()
   return withTemporaryFile(async (file) => {
-    await fetchArchive(client, uuid, file, desk)
+    await fetchArchive(client, uuid, file, prompter)
     const credentials = new Set<string>()
     for (const ballot of archivedBallots(sourceOfShared(file.shared())))
       credentials.add(ofFile('the archive', ballot).credential)

@@ -13,7 +13,7 @@ import {
   type Signer,
   splitRegisters,
 } from '../exchange/groups.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import {
   type ComparedPeople,
   type ComparedVoter,
@@ -69,8 +69,8 @@ export interface WithList {
 }
 
 /** Adds the list of voters to the options, so that it is read and shown only once. */
-export async function withList<T extends ListOptions>(options: T, desk: Desk): Promise<T & WithList> {
-  const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, desk)
+export async function withList<T extends ListOptions>(options: T, prompter: Prompter): Promise<T & WithList> {
+  const list = options.voters === undefined ? undefined : await votersIn(options.voters, options, prompter)
   return { ...options, listed: list?.voters }
 }
 
@@ -79,7 +79,7 @@ export async function compareWithList(
   roll: ComparedRoll,
   place: RollPlace | undefined,
   options: ListOptions & WithList & { readonly despiteExchange?: boolean },
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<Comparison> {
   const { file, entries, hash } = roll
   const { voters: path, listed: list, register: files = [], despiteExchange = false } = options
@@ -117,20 +117,20 @@ export async function compareWithList(
     tickets: entries.map(({ credential }) => toHex(credential)),
   }
   const groups = { others, given, list, signer, despiteExchange }
-  const comparedRolls = holders === undefined ? [] : await requireOneGroupEach(holders, groups, desk)
-  warnOfGaps(found, desk)
+  const comparedRolls = holders === undefined ? [] : await requireOneGroupEach(holders, groups, prompter)
+  warnOfGaps(found, prompter)
   if (options.unproven !== 'trust')
     await judgeUnproven(
       files.filter((_, i) => proofs[i] === undefined),
       options,
       signer !== undefined,
-      desk,
+      prompter,
     )
-  if (isOpen) await judgeParts(own, signer !== undefined, desk)
+  if (isOpen) await judgeParts(own, signer !== undefined, prompter)
   if (signer !== undefined && record !== undefined) {
-    if (record.roll === undefined) await requireConsent(found, desk)
+    if (record.roll === undefined) await requireConsent(found, prompter)
     const fingerprints = registers.map((register) => fingerprintOf(register, signer.pen))
-    await fixRegisters(signer.key, record, hash, fingerprints, desk)
+    await fixRegisters(signer.key, record, hash, fingerprints, prompter)
     if (holders !== undefined) await noteHolders(signer, holders, comparedRolls)
   }
   return { compared: 'people', people, registers }
@@ -165,16 +165,16 @@ function requireOwnRoll(
 async function judgeParts(
   proofs: readonly (Partial<SealedFor> | undefined)[],
   signs: boolean,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<void> {
   const sealed = proofs.filter((proof) => proof?.roll !== undefined)
   const unproven = proofs.filter((proof) => proof === undefined)
   if (sealed.length === 0 || sealed.length + unproven.length === 1) return
-  desk.warn(
+  prompter.warn(
     'NOT CHECKED: a sealed register covers only a part of this roll, so its codes may be outdated. ' +
       'Ask the registrar who made them whether it will send them for this roll.',
   )
-  if (signs && !(await desk.confirms(['You are about to sign a roll that was put together from parts.'])))
+  if (signs && !(await prompter.confirms(['You are about to sign a roll that was put together from parts.'])))
     throw new OfficeError('not-confirmed', 'nothing was signed. Ask the registrar who made the codes')
 }
 
@@ -183,12 +183,12 @@ async function judgeUnproven(
   files: readonly string[],
   { unproven }: ListOptions,
   signs: boolean,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<void> {
   if (files.length === 0) return
   if (unproven === 'refuse') throw new OfficeError('register-unproven', 'the register has no valid seal')
-  for (const file of files) desk.warn(unprovenText(file))
-  if (signs && !(await desk.confirms(['You are about to rely on a register without a valid seal.'])))
+  for (const file of files) prompter.warn(unprovenText(file))
+  if (signs && !(await prompter.confirms(['You are about to rely on a register without a valid seal.'])))
     throw new OfficeError(
       'not-confirmed',
       'nothing was signed. Ask for the register as it was made with the codes',
@@ -207,10 +207,10 @@ async function requireNoExchanges({ client, record: { draft } }: RollPlace, vote
 }
 
 /** Asks before a registrar signs a roll that lacks people, because an accepted roll cannot be changed. */
-async function requireConsent({ withoutTicket, omitted }: ComparedPeople, desk: Desk): Promise<void> {
+async function requireConsent({ withoutTicket, omitted }: ComparedPeople, prompter: Prompter): Promise<void> {
   const what = 'You are about to sign a roll without these voters. Nobody can add them once it is accepted.'
   if (omitted.length + withoutTicket.length === 0) return
-  if (await (omitted.length > 0 ? desk.agrees(what) : desk.confirms([what]))) return
+  if (await (omitted.length > 0 ? prompter.agrees(what) : prompter.confirms([what]))) return
   throw new OfficeError(
     'not-confirmed',
     'nothing was signed. Compare the roll with entries or evidence that you have collected yourself; ' +
@@ -219,21 +219,21 @@ async function requireConsent({ withoutTicket, omitted }: ComparedPeople, desk: 
 }
 
 /** Says what the list of voters does not confirm. */
-function warnOfGaps({ withoutTicket, omitted, aliased }: ComparedPeople, desk: Desk): void {
+function warnOfGaps({ withoutTicket, omitted, aliased }: ComparedPeople, prompter: Prompter): void {
   if (withoutTicket.length > 0)
-    desk.warn(
+    prompter.warn(
       `${withoutTicket.length} voters of this weight have no ticket for this exchange: ` +
         `${quotedNames(withoutTicket)}. Make sure that they are in another group, or did not enrol.`,
     )
   // All are named, so that the maker of the roll cannot hide one behind the others.
   if (omitted.length > 0)
-    desk.warn(
+    prompter.warn(
       `${omitted.length} voters of your list are not on the roll: ` +
         `${omitted.map((name) => `"${name}"`).join(', ')}. Make sure that none of them has enrolled. ` +
         'Give --voters to psephos roll strike, too, because the register does not have them.',
     )
   if (aliased.length > 0)
-    desk.warn(
+    prompter.warn(
       `NOT COMPARED: the register gives ${aliased.length} voters a number or an address that your list ` +
         `does not have for them: ${quotedNames(aliased)}. Do not strike off a voter by these alone.`,
     )

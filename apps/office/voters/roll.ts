@@ -33,7 +33,7 @@ import { ROLL_BYTES_MAX } from '../limits.ts'
 import { namesOf } from '../names.ts'
 import { type Connection, type NetworkOptions, withNetwork } from '../network.ts'
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { showBeforeSigning } from '../records/custody.ts'
 import { warnOfDescriptions } from '../records/poll-text.ts'
 import { confirmTerms, showTerms } from '../records/terms.ts'
@@ -108,11 +108,11 @@ function asAccepted(roll: RollFile, { roll: accepted }: ElectionRecord): RollFil
 /** Warns if the voters' weights can reveal votes, and returns the figures. */
 export function warnOfWeights(
   voters: readonly { readonly weight: bigint }[],
-  desk: Pick<Desk, 'warn'>,
+  prompter: Pick<Prompter, 'warn'>,
 ): WeightReport {
   const report = weightReport(voters.map(({ weight }) => weight))
   const warning = weightWarning(report)
-  if (warning !== undefined) desk.warn(`${warning}.`)
+  if (warning !== undefined) prompter.warn(`${warning}.`)
   return report
 }
 
@@ -123,25 +123,25 @@ export async function publishRollFile(
   uuid: string,
   file: string,
   options: SigningOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<SignedRoll> {
   const roll = await readRoll(file)
-  return withOffice('registrar', options, desk, async (connection, registrar) => {
+  return withOffice('registrar', options, prompter, async (connection, registrar) => {
     const { record } = orFail(await connection.client.election(uuid))
     if (record.roll !== undefined)
       throw new OfficeError(
         'roll-exists',
         `election ${uuid} already has an accepted roll of ${record.roll.voters} voters, which nobody can change`,
       )
-    const given = await withList(options, desk)
-    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, given, desk)
+    const given = await withList(options, prompter)
+    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, given, prompter)
     const place = { client: connection.client, record, signer: { key: options.key, pen: registrar } }
-    const { compared } = await compareWithList({ ...roll, file }, place, given, desk)
+    const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
     // An exchange has no votes that its result could reveal.
     const isExchange = exchangeIn(record.draft.questions) !== undefined
-    const weights = warnOfWeights(roll.entries, isExchange ? { warn: () => {} } : desk)
+    const weights = warnOfWeights(roll.entries, isExchange ? { warn: () => {} } : prompter)
     const signed = await despiteCopies(connection, uuid, registrar, async () => {
-      await publishRoll(connection, uuid, roll, registrar, options.timeout, desk.progress)
+      await publishRoll(connection, uuid, roll, registrar, options.timeout, prompter.progress)
       return signRoll(connection, uuid, roll, registrar, options.timeout)
     })
     return { ...signedRoll(roll, signed), weights, compared, isExchanged }
@@ -156,10 +156,10 @@ export async function signRollFile(
   uuid: string,
   file: string,
   options: SigningOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<SignedRoll> {
   const own = await readRoll(file)
-  return withOffice('registrar', options, desk, async (connection, registrar) => {
+  return withOffice('registrar', options, prompter, async (connection, registrar) => {
     const record = await lookUntil(
       async () => orFail(await connection.client.election(uuid)).record,
       (read) => read.phase === 'abandoned' || read.roll !== undefined || standingOf(read, own) !== undefined,
@@ -180,10 +180,10 @@ export async function signRollFile(
         'roll-unknown',
         `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; publish it with psephos roll publish ${uuid} ${file}`,
       )
-    const given = await withList(options, desk)
-    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, given, desk)
+    const given = await withList(options, prompter)
+    const isExchanged = await requireRight(connection, uuid, { ...roll, file }, given, prompter)
     const place = { client: connection.client, record, signer: { key: options.key, pen: registrar } }
-    const { compared } = await compareWithList({ ...roll, file }, place, given, desk)
+    const { compared } = await compareWithList({ ...roll, file }, place, given, prompter)
     const signed = await signRoll(connection, uuid, roll, registrar, options.timeout)
     return { ...signedRoll(roll, signed), compared, isExchanged }
   })
@@ -198,24 +198,24 @@ async function requireRight(
   uuid: string,
   roll: RollFile & { readonly file: string },
   options: SigningOptions & WithList,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<boolean> {
   const { record } = orFail(await client.election(uuid))
-  await confirmTerms(record, desk)
-  await warnOfDescriptions(client, uuid, desk)
-  await showBeforeSigning(orFail(await client.custody(uuid)), desk)
+  await confirmTerms(record, prompter)
+  await warnOfDescriptions(client, uuid, prompter)
+  await showBeforeSigning(orFail(await client.custody(uuid)), prompter)
   if (options.earlyReserve !== 'sign')
-    await confirmReserve(client, record, options.earlyReserve === 'refuse', desk)
+    await confirmReserve(client, record, options.earlyReserve === 'refuse', prompter)
   if (options.despiteExchange === true) {
     requireOwnTickets(record, roll)
-    desk.warn('this roll is not compared with the exchanges of the election, as you asked')
+    prompter.warn('this roll is not compared with the exchanges of the election, as you asked')
     return false
   }
-  const isExchanged = await requireExchanged(client, uuid, roll, options, desk)
+  const isExchanged = await requireExchanged(client, uuid, roll, options, prompter)
   if (!isExchanged) return false
-  desk.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
-  await warnOfUncomparedGroups(client, uuid, options.key, desk)
-  await confirmShortExchanges(client, uuid, desk)
+  prompter.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
+  await warnOfUncomparedGroups(client, uuid, options.key, prompter)
+  await confirmShortExchanges(client, uuid, prompter)
   return true
 }
 
@@ -366,15 +366,19 @@ export interface CheckedRoll extends Comparison {
  * Makes the checks that a registrar makes before signing: of the file itself, against the list of voters, and
  * against the chain.
  */
-export async function checkRoll(file: string, options: RollCheckOptions, desk: Desk): Promise<CheckedRoll> {
+export async function checkRoll(
+  file: string,
+  options: RollCheckOptions,
+  prompter: Prompter,
+): Promise<CheckedRoll> {
   const { election: uuid } = options
   let roll = await readRoll(file)
-  const weights = warnOfWeights(roll.entries, desk)
-  const given = await withList(options, desk)
+  const weights = warnOfWeights(roll.entries, prompter)
+  const given = await withList(options, prompter)
   const compare = (place?: RollPlace): Promise<Comparison> =>
-    compareWithList({ ...roll, file }, place, given, desk)
+    compareWithList({ ...roll, file }, place, given, prompter)
   if (uuid === undefined) return { roll, weights, ...(await compare()) }
-  return withNetwork(options, desk, async ({ client }) => {
+  return withNetwork(options, prompter, async ({ client }) => {
     const read = orFail(await client.election(uuid))
     const { record } = read
     roll = asAccepted(roll, record)
@@ -385,8 +389,8 @@ export async function checkRoll(file: string, options: RollCheckOptions, desk: D
         'roll-differs',
         `election ${uuid} has accepted another roll, of ${record.roll.voters} voters, with hash ${toHex(record.roll.hash)}`,
       )
-    showTerms(record.draft, desk)
-    const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, given, desk)
+    showTerms(record.draft, prompter)
+    const isExchanged = await requireExchanged(client, uuid, { ...roll, file }, given, prompter)
     const comparison = await compare({ client, record })
     const isPublished = standing !== undefined
     const accepted = standing?.accepted === true

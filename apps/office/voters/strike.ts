@@ -21,7 +21,7 @@ import {
 import { OfficeError, orFail } from '../error.ts'
 import type { Connection } from '../network.ts'
 import { type OfficeOptions, type Pen, withOffice } from '../offices.ts'
-import { type Desk, slowProgress } from '../prompter.ts'
+import { type Prompter, slowProgress } from '../prompter.ts'
 import { oneLine } from '../text.ts'
 import { DoubtfulRefusal, send } from '../transact.ts'
 import { canBeExchanged, fingerprintOf, fixedRegisters, heldExchanges } from './fixed-registers.ts'
@@ -65,20 +65,20 @@ export async function strikeVoters(
   uuid: string,
   file: string,
   given: StrikeOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<Strike> {
   const options = {
     ...given,
-    register: await withoutUnusedRegisters(uuid, given.register ?? [], given, desk),
+    register: await withoutUnusedRegisters(uuid, given.register ?? [], given, prompter),
   }
-  const voters = await readPaperVoters(uuid, file, options.register, options, desk)
+  const voters = await readPaperVoters(uuid, file, options.register, options, prompter)
   for (const { name, registered = name, lines } of voters)
     if (lines !== undefined)
-      desk.warn(
+      prompter.warn(
         `${file}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
           'Find out whether more than one paper ballot was handed out for this voter.',
       )
-  const strike = await strikePaperVoters(uuid, voters, file, options, desk)
+  const strike = await strikePaperVoters(uuid, voters, file, options, prompter)
   requireAllStruck(strike.struck)
   return strike
 }
@@ -102,13 +102,13 @@ export function strikePaperVoters(
   voters: readonly PaperVoter[],
   source: string,
   options: StrikeOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<Strike> {
-  return withOffice('registrar', options, desk, async (connection, registrar) => {
+  return withOffice('registrar', options, prompter, async (connection, registrar) => {
     const before = orFail(await connection.client.election(uuid))
     requireOpen(before.record)
     const doubts = await checkRegisters(connection, before, registrar, options)
-    const named = await bothKinds(connection, before, voters, desk)
+    const named = await bothKinds(connection, before, voters, prompter)
     const what = [
       `${voters.length} voters in ${source} will be struck off the election ` +
         `"${oneLine(before.record.draft.name)}".`,
@@ -119,8 +119,8 @@ export function strikePaperVoters(
       ...(before.record.draft.questions.some(isNumbers) ? [RANKINGS] : []),
       'After that, no electronic ballot from them counts. This cannot be undone.',
     ]
-    if (!(await desk.agrees(what.join('\n')))) return { voters: voters.length }
-    const struck = await strikeOff(connection, before.record, named, registrar, options.timeout, desk)
+    if (!(await prompter.agrees(what.join('\n')))) return { voters: voters.length }
+    const struck = await strikeOff(connection, before.record, named, registrar, options.timeout, prompter)
     return { voters: voters.length, struck }
   })
 }
@@ -211,7 +211,7 @@ async function bothKinds(
   { client }: Pick<Connection, 'client'>,
   election: CertifiedElection,
   voters: readonly PaperVoter[],
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<Named> {
   const exchanges = orFail(await client.exchanges(election))
   if (exchanges.length === 0 && voters.every(({ others }) => others === undefined))
@@ -219,7 +219,7 @@ async function bothKinds(
   const { uuid } = election.record.draft
   const held = heldExchanges(exchanges).filter(({ phase }) => phase === 'tallied')
   const isExchanged = canBeExchanged(heldExchanges(exchanges), election.record.roll?.voters ?? 0)
-  const tell = slowProgress(desk)
+  const tell = slowProgress(prompter)
   const [credentials, tickets]: [PaperVoter[], PaperVoter[]] = [[], []]
   for (const [i, voter] of voters.entries()) {
     const { name, credential: first, others = [], isCode } = voter
@@ -275,7 +275,7 @@ async function strikeOff(
   { credentials, tickets, held }: Named,
   { publicKey, privateKey }: Pen,
   timeoutS: number,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<Struck> {
   const { draft } = before
   const number = draft.registrars.findIndex((key) => equalBytes(key, publicKey))
@@ -311,7 +311,7 @@ async function strikeOff(
     const signed = pending.map((one) => signTransaction(connection.trust.networkId, one, privateKey))
     record = await waitForLists(connection, draft.uuid, signed, isDone, timeoutS)
     pending = []
-    desk.progress(`list ${i + 1} of ${lists.length} is final`)
+    prompter.progress(`list ${i + 1} of ${lists.length} is final`)
   }
   if (doubt !== undefined) throw doubt
   return { record, lists: sent, leftOut }

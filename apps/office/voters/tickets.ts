@@ -15,7 +15,7 @@ import { interrupted, OfficeError, usageError } from '../error.ts'
 import { weightsWithoutExchange } from '../exchange/weights.ts'
 import { readText, writeNewFile } from '../files.ts'
 import { DRAFT_BYTES_MAX } from '../limits.ts'
-import { type Desk, slowProgress } from '../prompter.ts'
+import { type Prompter, slowProgress } from '../prompter.ts'
 import {
   type CredentialsOptions,
   entriesOf,
@@ -62,11 +62,11 @@ export interface ExchangeLetters extends IssuedFiles {
 export async function generateTickets(
   file: string,
   options: TicketsOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<{ readonly election: string; readonly exchanges: readonly ExchangeLetters[] }> {
   const { out } = options
   const { election, name, exchanges } = await readElection(file)
-  const table = tableOf(await votersIn(options.voters, options, desk))
+  const table = tableOf(await votersIn(options.voters, options, prompter))
   const left = weightsWithoutExchange(exchanges, table.voters)
   if (left.length > 0)
     throw new OfficeError(
@@ -81,7 +81,7 @@ export async function generateTickets(
     const voters = table.voters.filter((_, i) => dealt[i] === exchange)
     if (voters.length === 0) continue
     const reserve = exchanges.find((one) => isReserveOf({ ...one, election }, exchange))
-    const issued = await issueTickets(exchange, reserve?.uuid, voters.length, desk)
+    const issued = await issueTickets(exchange, reserve?.uuid, voters.length, prompter)
     const directory = join(out, exchange.uuid)
     const linkOf = linksFor({ ...options, election: exchange.uuid })
     const inReserve = reserve && pointsFor(reserve.uuid, issued.credentials)
@@ -151,14 +151,14 @@ function issueTickets(
   { uuid, group, groups }: Listed,
   reserve: string | undefined,
   count: number,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<NewCredentials> {
-  const tell = slowProgress(desk)
+  const tell = slowProgress(prompter)
   const among = { group, groups, ...(reserve !== undefined && { reserve }) }
   return issueOnThreads(
     { uuid, count, ...(groups > 1 && { among }) },
     (done) => tell(() => `tickets: ${done} of ${count}`),
-    desk.signal(),
+    prompter.signal(),
   ).catch(interrupted)
 }
 

@@ -3,7 +3,7 @@ import { equalBytes } from '../../../core/base/index.ts'
 import { orFail } from '../error.ts'
 import { hashesOf, rollOfRegister } from '../exchange/groups.ts'
 import { type NetworkOptions, withNetwork } from '../network.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { heldExchanges } from './fixed-registers.ts'
 import { readRegister } from './register.ts'
 
@@ -12,10 +12,10 @@ export async function withoutUnusedRegisters(
   uuid: string,
   files: readonly string[],
   options: NetworkOptions,
-  desk: Desk,
+  prompter: Prompter,
 ): Promise<readonly string[]> {
   if (files.length < 2) return files
-  return withNetwork(options, desk, async ({ client }) => {
+  return withNetwork(options, prompter, async ({ client }) => {
     const exchanges = orFail(await client.exchanges(orFail(await client.election(uuid))))
     const held = heldExchanges(exchanges)
     const unused = exchanges.flatMap(({ read: { record } }) =>
@@ -30,7 +30,7 @@ export async function withoutUnusedRegisters(
       for (const { credential } of entries.slice(0, 1))
         for (const { draft } of held) isUsed ||= orFail(await client.voter(draft.uuid, credential)).isOnRoll
       if (isUsed) kept.push(file)
-      else desk.warn(`${file} is skipped, because it is the register of an exchange that was not held.`)
+      else prompter.warn(`${file} is skipped, because it is the register of an exchange that was not held.`)
     }
     return kept
   })

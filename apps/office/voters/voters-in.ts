@@ -3,7 +3,7 @@
 import { OfficeError } from '../error.ts'
 import { readBytesAs } from '../files.ts'
 import { VOTERS_BYTES_MAX } from '../limits.ts'
-import type { Desk } from '../prompter.ts'
+import type { Prompter } from '../prompter.ts'
 import { accountOf } from './account.ts'
 import { readVoterList, type VoterList, type VoterOptions } from './voter-list.ts'
 
@@ -11,10 +11,10 @@ import { readVoterList, type VoterList, type VoterOptions } from './voter-list.t
 export async function votersIn(
   path: string,
   options: VoterOptions,
-  desk: Pick<Desk, 'confirms'>,
+  prompter: Pick<Prompter, 'confirms'>,
 ): Promise<VoterList> {
   const list = await readBytesAs(path, VOTERS_BYTES_MAX, (bytes) => readVoterList(bytes, options))
-  if (await desk.confirms([`${path}:`, ...accountOf(list).map((line) => `  ${line}`)])) return list
+  if (await prompter.confirms([`${path}:`, ...accountOf(list).map((line) => `  ${line}`)])) return list
   throw new OfficeError(
     'not-confirmed',
     `nothing was done. Name the columns in the first line of ${path}, or choose them with --name-column and --weight-column`,

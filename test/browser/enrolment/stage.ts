@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { readFacts } from '../../../apps/enrolment/facts.ts'
-import type { DeskDependencies } from '../../../apps/enrolment/index.ts'
+import type { EnrolmentDependencies } from '../../../apps/enrolment/index.ts'
 import type { HandedTicket } from '../../../client/index.ts'
 import { fromHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../core/election/index.ts'
@@ -129,7 +129,7 @@ async function enrolling(
     () => readFacts(town.client, uuid),
     120_000,
   )
-  const castingAt = (place: number): NonNullable<DeskDependencies['casting']> => {
+  const castingAt = (place: number): NonNullable<EnrolmentDependencies['casting']> => {
     const directory = join(town.directory, `desk-${place + 1}-${uuid}`)
     mkdirSync(directory, { recursive: true })
     return { directory, withNetwork: (use) => use(town.client), pauseMs: 1000 }

@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto'
 import { freePorts } from '../../../apps/cli/ports.ts'
 import type { DeskSigner } from '../../../apps/enrolment/desk.ts'
 import {
-  type DeskDependencies,
-  type DeskOptions,
-  type RunningDesk,
-  startDesk,
+  type EnrolmentDependencies,
+  type EnrolmentOptions,
+  type RunningEnrolmentServer,
+  startEnrolmentServer,
 } from '../../../apps/enrolment/index.ts'
 import { type EnrolmentSettings, parseSettings } from '../../../apps/enrolment/settings.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
@@ -17,7 +17,7 @@ import { createLogger } from '../../../node/log.ts'
 import { memoryDatabase } from '../storage/memory-database.ts'
 import { CLIENT_SECRET, type IdentityProvider } from './identity-provider.ts'
 
-export interface TestDeskOptions extends Partial<Omit<DeskOptions, 'settings' | 'voters' | 'key'>> {
+export interface TestDeskOptions extends Partial<Omit<EnrolmentOptions, 'settings' | 'voters' | 'key'>> {
   readonly provider: Pick<IdentityProvider, 'issuer'>
   /** The list of voters as CSV. Log-ins are compared with the column `email`, unless the settings say otherwise. */
   readonly voters: string
@@ -26,7 +26,7 @@ export interface TestDeskOptions extends Partial<Omit<DeskOptions, 'settings' | 
   /** The private key of the registrar, 32 bytes. */
   readonly registrarKey?: Uint8Array
   readonly settings?: Partial<EnrolmentSettings>
-  readonly dependencies?: Partial<DeskDependencies>
+  readonly dependencies?: Partial<EnrolmentDependencies>
   /** The port of the desk, if the test must know it before. */
   readonly port?: number
   /** Ports of the other desks of the election. */
@@ -36,7 +36,7 @@ export interface TestDeskOptions extends Partial<Omit<DeskOptions, 'settings' | 
 /** The id (UUID) of the election, unless the test gives another one. */
 export const DESK_ELECTION = 'ENroLmentE1ect'
 
-export interface TestDesk extends RunningDesk {
+export interface TestDesk extends RunningEnrolmentServer {
   /** All lines that it has logged. */
   readonly log: readonly string[]
 }
@@ -72,7 +72,7 @@ export async function anEnrolmentDesk(options: TestDeskOptions): Promise<TestDes
     ...changes,
   }
   const log: string[] = []
-  const desk = await startDesk(
+  const desk = await startEnrolmentServer(
     {
       ...{
         registrar: 'Athens',

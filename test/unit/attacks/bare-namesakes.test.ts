@@ -17,8 +17,8 @@ async function read(register: string, beside: Record<string, string>): Promise<r
       await mkdir(dirname(join(folder, name)), { recursive: true })
       await writeFile(join(folder, name), text)
     }
-    const desk = { confirms: async () => true }
-    return await readPaperVoters(HELD, join(folder, list), [join(folder, held)], {}, desk)
+    const prompter = { confirms: async () => true }
+    return await readPaperVoters(HELD, join(folder, list), [join(folder, held)], {}, prompter)
   } finally {
     await rm(folder, { recursive: true })
   }

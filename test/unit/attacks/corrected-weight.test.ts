@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type MakeRollOptions, makeRolls } from '../../../apps/enrolment/roll.ts'
-import type { Desk } from '../../../apps/office/prompter.ts'
+import type { Prompter } from '../../../apps/office/prompter.ts'
 import type { Entry } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { payloadHash } from '../../../core/election/index.ts'
@@ -11,7 +11,7 @@ import { inTemporaryDirectory } from '../../support/basics/temporary-directory.t
 import { anEnrolment, DESKS, type TestEnrolment } from '../../support/enrolment/merged-desks.ts'
 
 const LIST = 'name,votes,email\nAda,5,ada@x.example\nMax,5,max@x.example\n'
-const QUIET = { warn: () => {}, progress: () => {}, confirms: async () => true } as unknown as Desk
+const QUIET = { warn: () => {}, progress: () => {}, confirms: async () => true } as unknown as Prompter
 
 /** Returns an entry as an honest desk stores it for a person with one vote. */
 function stripped(entry: Entry): Entry {

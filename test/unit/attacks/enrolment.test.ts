@@ -7,7 +7,7 @@ import { Book } from '../../../apps/enrolment/book.ts'
 import { type Merged, mergeEvidence } from '../../../apps/enrolment/merge.ts'
 import { type MadeRolls, makeRolls } from '../../../apps/enrolment/roll.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
-import type { Desk } from '../../../apps/office/prompter.ts'
+import type { Prompter } from '../../../apps/office/prompter.ts'
 import { writeRoll } from '../../../apps/office/voters/credentials.ts'
 import type { Entry } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
@@ -209,8 +209,12 @@ describe('a registrar who makes the letters', () => {
     const warn = (line: string): void => {
       warnings += line
     }
-    const desk = { progress: () => {}, warn, confirms: async () => true } as unknown as Desk
-    return makeRolls([file], { voters, out: join(place, 'rolls'), letters: [join(place, 'letters')] }, desk)
+    const prompter = { progress: () => {}, warn, confirms: async () => true } as unknown as Prompter
+    return makeRolls(
+      [file],
+      { voters, out: join(place, 'rolls'), letters: [join(place, 'letters')] },
+      prompter,
+    )
   }
   const refusal = (message: RegExp): object => ({ code: 'letters-invalid', message })
 

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Desk } from '../../../apps/office/prompter.ts'
+import type { Prompter } from '../../../apps/office/prompter.ts'
 import { generateTickets } from '../../../apps/office/voters/tickets.ts'
 import { createUuid } from '../../../core/election/index.ts'
 import { seededRandom } from '../../support/ledger/ledger-builders.ts'
@@ -14,7 +14,7 @@ describe('letters for an election that lacks a group of its exchange', () => {
     const [file, voters] = [join(directory, 'election.json'), join(directory, 'voters.csv')]
     const [election, uuid] = ['election', 'exchange'].map((name) => createUuid(seededRandom(name)))
     const exchange = { uuid, weight: 1, group: 0, groups: 4, isReserve: false, opensAt: '', closesAt: '' }
-    const desk = {
+    const prompter = {
       progress: () => {},
       warn: () => {},
       confirms: async () => true,
@@ -23,7 +23,11 @@ describe('letters for an election that lacks a group of its exchange', () => {
     try {
       await writeFile(file, JSON.stringify({ election, name: 'Pool', exchanges: [exchange] }))
       await writeFile(voters, 'name\nAda\nBen\n')
-      const making = generateTickets(file, { voters, out: join(directory, 'out') }, desk as unknown as Desk)
+      const making = generateTickets(
+        file,
+        { voters, out: join(directory, 'out') },
+        prompter as unknown as Prompter,
+      )
       await assert.rejects(making, /only 1 of the 4 groups of weight 1/)
     } finally {
       await rm(directory, { recursive: true })

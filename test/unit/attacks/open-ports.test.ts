@@ -5,7 +5,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { createConnection } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { openWayBack } from '../../../apps/cli/credentials/redirect-server.ts'
+import { openRedirectServer } from '../../../apps/cli/credentials/redirect-server.ts'
 import { startDesk } from '../../../apps/desk/server.ts'
 import { startServer } from '../../../apps/enrolment/server.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
@@ -54,7 +54,7 @@ const SERVERS: Readonly<Record<string, () => Promise<Running>>> = {
     return { port: portOf(url), stop: () => stop().then(() => rm(folder, { recursive: true })) }
   },
   'the way back from a log-in': async () => {
-    const { address, close } = await openWayBack('nonce')
+    const { address, close } = await openRedirectServer('nonce')
     return { port: portOf(address), stop: close }
   },
 }

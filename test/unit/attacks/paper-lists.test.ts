@@ -33,8 +33,8 @@ async function found(list: string, files: Readonly<Record<string, string>> = {})
     for (const [name, text] of Object.entries({ 'list.csv': list, 'register.csv': REGISTER, ...files }))
       await writeFile(path(name), text)
     const options = 'voters.csv' in files ? { voters: path('voters.csv') } : {}
-    const desk = { confirms: async () => true }
-    const voters = await readPaperVoters(UUID, path('list.csv'), [path('register.csv')], options, desk)
+    const prompter = { confirms: async () => true }
+    const voters = await readPaperVoters(UUID, path('list.csv'), [path('register.csv')], options, prompter)
     return voters.map(({ credential }) => NAMES[KEYS.indexOf(toHex(credential))]).join()
   } finally {
     await rm(folder, { recursive: true })

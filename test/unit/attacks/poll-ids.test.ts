@@ -1,7 +1,7 @@
 /** The id of a poll can be computed in advance, and an ordinary election can have it as its uuid. */
 import { strict as assert } from 'node:assert'
 import { membersAmong } from '../../../apps/desk/elections/members.ts'
-import type { Town } from '../../../apps/desk/network/network-cache.ts'
+import type { NetworkCache } from '../../../apps/desk/network/network-cache.ts'
 import { entriesOf } from '../../../apps/pages/results/list.ts'
 import {
   checkTransaction,
@@ -67,7 +67,7 @@ describe('an id that an election and a poll both have', () => {
     const poll = async (): Promise<object> => ({
       problem: { code: codes.shift() ?? assert.fail('asked again') },
     })
-    const town = { trust: chain, election, poll } as unknown as Town
+    const town = { trust: chain, election, poll } as unknown as NetworkCache
     for (let i = 0; i < 3; i++) assert.equal((await membersAmong(town, listed)).size, 0)
     assert.deepEqual(codes, [])
   })

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { createApi } from '../../../node/web/api/addresses.ts'
 import { ApiError } from '../../../node/web/api/reading.ts'
 import { MAX_HELD_BYTES, MAX_HELD_HOST_BYTES } from '../../../node/web/limits.ts'
-import { Line, Room } from '../../../node/web/request-queue.ts'
+import { RequestQueue, Room } from '../../../node/web/request-queue.ts'
 
 describe('a few hosts that fill the web server', () => {
   it('lose their newest unfinished upload to the ballot of a further host', () => {
@@ -19,7 +19,7 @@ describe('a few hosts that fill the web server', () => {
   })
 
   it('lose their newest waiting question to a further host', async () => {
-    const line = new Line({ atOnce: 1, atOncePerHost: 1, waiting: 4, waitingPerHost: 2 })
+    const line = new RequestQueue({ atOnce: 1, atOncePerHost: 1, waiting: 4, waitingPerHost: 2 })
     const leave = await line.enter('a')
     const asked = ['a', 'a', 'b', 'b', 'voter'].map(async (host) => {
       const next = await line.enter(host)
@@ -31,7 +31,7 @@ describe('a few hosts that fill the web server', () => {
   })
 
   it('lose a long answer that they read slowly, but not their only one', async () => {
-    const line = new Line({ atOnce: 3, atOncePerHost: 2, waiting: 4, waitingPerHost: 2 }, 1)
+    const line = new RequestQueue({ atOnce: 3, atOncePerHost: 2, waiting: 4, waitingPerHost: 2 }, 1)
     const ended: number[] = []
     const leaves = await Promise.all(
       ['a', 'a', 'b'].map((host, i) => line.enter(host, undefined, () => ended.push(i))),

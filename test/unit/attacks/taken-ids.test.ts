@@ -1,7 +1,7 @@
 /** Another administrator sees a draft on its way, and gets a draft of its own with the same uuid into a block first. */
 import { strict as assert } from 'node:assert'
 import { membersAmong } from '../../../apps/desk/elections/members.ts'
-import type { Town } from '../../../apps/desk/network/network-cache.ts'
+import type { NetworkCache } from '../../../apps/desk/network/network-cache.ts'
 import { entriesOf } from '../../../apps/pages/results/list.ts'
 import type { Network } from '../../../apps/pages/results/network.ts'
 import { observe } from '../../../apps/pages/results/observing.ts'
@@ -176,7 +176,7 @@ describe('a poll among whose ids another administrator drafts an election', () =
       return { value: { record: { draft: aDraft({ uuid }), administrator: keyOf('administrator 2') } } }
     }
     const elections = async (): Promise<object> => ({ value: listed })
-    const town = { trust: chain, election, elections } as unknown as Town
+    const town = { trust: chain, election, elections } as unknown as NetworkCache
     for (let i = 0; i < 3; i++) assert.equal((await membersAmong(town, listed)).size, 0)
     assert.equal(reads, 1)
     listed.push({ uuid: electorateUuid(id, 1) } as ElectionSummary)

@@ -4,14 +4,14 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { decodeJwt } from 'jose'
 import { type MakeRollOptions, makeRolls } from '../../../apps/enrolment/roll.ts'
-import type { Desk } from '../../../apps/office/prompter.ts'
+import type { Prompter } from '../../../apps/office/prompter.ts'
 import type { Entry } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { payloadHash } from '../../../core/election/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { anEnrolment, DESKS } from '../../support/enrolment/merged-desks.ts'
 
-const QUIET = { warn: () => {}, progress: () => {}, confirms: async () => true } as unknown as Desk
+const QUIET = { warn: () => {}, progress: () => {}, confirms: async () => true } as unknown as Prompter
 
 describe('a clerk who has all files of the signer', () => {
   it('finds the accepted roll, although an unusable copy decides who owns a key', () =>

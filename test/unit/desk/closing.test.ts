@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { closePage } from '../../../apps/desk/closing/page.ts'
 import { formOf } from '../../../apps/desk/forms.ts'
-import { doorOf, startDesk } from '../../../apps/desk/index.ts'
+import { lockFileOf, startDesk } from '../../../apps/desk/index.ts'
 import type { Answer, Visit } from '../../../apps/desk/page.ts'
 import { TEXTS } from '../../../apps/desk/texts/en.ts'
 import { Work } from '../../../apps/desk/work.ts'
@@ -22,11 +22,11 @@ describe('a desk', () => {
       assert.deepEqual([new Set(desks.map(({ url }) => url)).size, more.length], [1, 0])
       for (const other of desks.filter(({ isOther }) => isOther)) await other.stop()
       assert.equal((await ask(own!.url)).status, 200, 'the others did not close it')
-      const door = readFileSync(doorOf(folder), 'utf8')
+      const door = readFileSync(lockFileOf(folder), 'utf8')
       assert.ok(door.includes(`url=${own!.url}"`))
-      if (process.platform !== 'win32') assert.equal(statSync(doorOf(folder)).mode & 0o077, 0)
+      if (process.platform !== 'win32') assert.equal(statSync(lockFileOf(folder)).mode & 0o077, 0)
       await own!.stop()
-      assert.ok(!existsSync(doorOf(folder)))
+      assert.ok(!existsSync(lockFileOf(folder)))
     }))
 
   it('opens although a killed one has left its page, and another program has the port now', () =>
@@ -37,7 +37,7 @@ describe('a desk', () => {
       await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
       const { port } = server.address() as AddressInfo
       for (const left of [`<a href="http://127.0.0.1:${port}/?key=abc">`, '']) {
-        writeFileSync(doorOf(folder), left)
+        writeFileSync(lockFileOf(folder), left)
         const desk = await startDesk({ folder })
         assert.equal(desk.isOther, false)
         await desk.stop()

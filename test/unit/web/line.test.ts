@@ -1,13 +1,13 @@
 /** The line before the node, and the room for requests. */
 import { strict as assert } from 'node:assert'
 import { MAX_HELD_BYTES, MAX_HELD_HOST_BYTES, QUESTION_LINES } from '../../../node/web/limits.ts'
-import { type Leave, Line, Room } from '../../../node/web/request-queue.ts'
+import { type Leave, RequestQueue, Room } from '../../../node/web/request-queue.ts'
 
 const LIMITS = { atOnce: 1, atOncePerHost: 1, waiting: 4, waitingPerHost: 3 }
 
 describe('the line of questions', () => {
   it('lets hosts take turns, however many questions one of them has', async () => {
-    const line = new Line(LIMITS)
+    const line = new RequestQueue(LIMITS)
     const served: string[] = []
     const ask = async (host: string): Promise<void> => {
       const leave = await line.enter(host)
@@ -21,7 +21,7 @@ describe('the line of questions', () => {
   })
 
   it('refuses at once what does not fit, for one host and for all', async () => {
-    const line = new Line(LIMITS)
+    const line = new RequestQueue(LIMITS)
     const leave = await line.enter('a')
     const waiting = ['a', 'a', 'a'].map((host) => line.enter(host))
     assert.equal(await line.enter('a'), undefined)
@@ -36,7 +36,7 @@ describe('the line of questions', () => {
   })
 
   it('keeps places free for others if one host has many long answers', async () => {
-    const line = new Line({ ...LIMITS, atOnce: 3, atOncePerHost: 2 })
+    const line = new RequestQueue({ ...LIMITS, atOnce: 3, atOncePerHost: 2 })
     const [first] = await Promise.all([line.enter('slow'), line.enter('slow')])
     const third = line.enter('slow')
     const other = await line.enter('other')
@@ -48,7 +48,7 @@ describe('the line of questions', () => {
   })
 
   it('refuses who has waited too long, and forgets who has left', async () => {
-    const line = new Line(LIMITS, 20)
+    const line = new RequestQueue(LIMITS, 20)
     const leave = (await line.enter('a')) as Leave
     const gone = new AbortController()
     const left = line.enter('b', gone.signal)

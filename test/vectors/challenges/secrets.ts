@@ -1,6 +1,6 @@
 /** Derived secrets, commitments and identifiers. */
 
-import { Passages } from '../../../apps/enrolment/log-in-state.ts'
+import { LogInStates } from '../../../apps/enrolment/log-in-state.ts'
 import { uuidOfContents } from '../../../apps/office/drafts/exchange-drafts.ts'
 import type { Pen } from '../../../apps/office/offices.ts'
 import { fingerprintOf } from '../../../apps/office/voters/fixed-registers.ts'
@@ -57,7 +57,7 @@ function wholeDraftOf(the: Inputs): ElectionDraft {
 
 /** Two states that a desk has sealed. They differ, because each has a random nonce. */
 const DESK_KEY = new Uint8Array(32)
-const STATES = [0, 1].map(() => new Passages(DESK_KEY, () => 0).seal({ nonce: 'n', returnTo: 'r' }).state)
+const STATES = [0, 1].map(() => new LogInStates(DESK_KEY, () => 0).seal({ nonce: 'n', returnTo: 'r' }).state)
 
 export const SECRETS: Readonly<Record<string, Row>> = {
   "the secret of a letter's credential or a ticket": (the) =>
@@ -112,7 +112,7 @@ export const SECRETS: Readonly<Record<string, Row>> = {
       },
     ]),
   'the verifier of a log-in (PKCE)': (the) =>
-    new Passages(the.either("desk's key", DESK_KEY, new Uint8Array(32).fill(1)), () => 0).open(
+    new LogInStates(the.either("desk's key", DESK_KEY, new Uint8Array(32).fill(1)), () => 0).open(
       the.either('state', STATES[0]!, STATES[1]!),
     )?.verifier,
   'the uuid of an exchange': (the) => exchangeUuid(the.text('election'), the.number('number')),

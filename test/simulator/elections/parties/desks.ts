@@ -109,7 +109,7 @@ async function anEntry(
 }
 
 async function merged(
-  { desk, path, write }: Office,
+  { prompter, path, write }: Office,
   terms: Terms,
   books: Enrolment['books'],
   letters: readonly RollEntry[] | undefined,
@@ -126,7 +126,7 @@ async function merged(
   if (letters !== undefined) await writeRoll(path('letters'), letters, false)
   const voters = write('voters.csv', listOf([...VOTERS, ABSTAINER]))
   const options = { voters, out: path('rolls'), letters: letters ? [path('letters')] : [] }
-  const { rolls } = await makeRolls(DESKS.map(path), options, desk)
+  const { rolls } = await makeRolls(DESKS.map(path), options, prompter)
   const read = new Map<string, RollFile>()
   for (const { election, roll } of rolls) read.set(election, await readRoll(roll))
   return read

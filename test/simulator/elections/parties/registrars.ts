@@ -79,10 +79,10 @@ async function handedRoll(world: World): Promise<RollFile | undefined> {
   const { roll } = world.handedOver
   if (roll === undefined) return undefined
   const lines = roll.map(({ name, credential }) => `${name},${toHex(credential)}\n`)
-  return atOffice(world, async ({ desk, write }) => {
+  return atOffice(world, async ({ prompter, write }) => {
     const file = write('roll.json', publicCredentialsJson(rollOf(roll).entries, false))
     const register = [write('register.csv', `name,credential\n${lines.join('')}`)]
-    return (await checkRoll(file, { voters: write('voters.csv', listOf(VOTERS)), register }, desk)).roll
+    return (await checkRoll(file, { voters: write('voters.csv', listOf(VOTERS)), register }, prompter)).roll
   })
 }
 
@@ -98,11 +98,11 @@ export function rollOf(voters: readonly RollEntry[]): RollFile {
 async function exchangedRoll(world: World, { draft, exchange }: Contest): Promise<Rolls | undefined> {
   if (world.record(exchange!.uuid)?.phase !== 'tallied' || world.record(draft.uuid)?.phase !== 'draft')
     return undefined
-  return atOffice(world, async ({ network, desk, path, write }) => {
+  return atOffice(world, async ({ network, prompter, path, write }) => {
     const voters = write('voters.csv', listOf([...VOTERS, ABSTAINER]))
     // No voter of the second group has logged in, so its exchanges are abandoned.
     const options = { ...network, out: path('roll'), voters, withoutAbandoned: world.plan.hasGroups }
-    return new Map([[draft.uuid, await writeExchangedRoll(draft.uuid, options, desk)]])
+    return new Map([[draft.uuid, await writeExchangedRoll(draft.uuid, options, prompter)]])
   })
 }
 

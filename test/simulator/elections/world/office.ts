@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { OfficeError } from '../../../../apps/office/error.ts'
 import type { NetworkOptions } from '../../../../apps/office/network.ts'
-import type { Desk } from '../../../../apps/office/prompter.ts'
+import type { Prompter } from '../../../../apps/office/prompter.ts'
 import { concatAll } from '../../../../core/base/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { answerBody, WEB_PROTOCOLS, webPath } from '../../../../network/index.ts'
@@ -18,14 +18,14 @@ const ADDRESS = 'http://node.invalid/'
 
 export interface Office {
   readonly network: NetworkOptions
-  readonly desk: Desk
+  readonly prompter: Prompter
   path(name: string): string
   /** Writes a file and returns its path. */
   write(name: string, content: string | Uint8Array): string
 }
 
 /** The desk of a registrar who agrees to everything, so that only the product's own checks protect the election. */
-const DESK: Desk = {
+const DESK: Prompter = {
   progress: () => undefined,
   warn: () => undefined,
   agrees: async () => true,
@@ -50,7 +50,7 @@ export async function atOffice<T>(
         return path(name)
       }
       const network = { genesis: write('genesis.json', genesisFile(world.site.genesis)), peer: [ADDRESS] }
-      result = await work({ network, desk: DESK, path, write })
+      result = await work({ network, prompter: DESK, path, write })
     })
   } catch (error) {
     if (!(error instanceof OfficeError)) throw error

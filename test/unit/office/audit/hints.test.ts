@@ -7,7 +7,7 @@ import { inTemporaryDirectory } from '../../../support/basics/temporary-director
 import { aQuestion } from '../../../support/election/builders.ts'
 import { aWholeElection } from '../../../support/election/whole-election.ts'
 
-const desk = { progress: () => {}, signal: () => new AbortController().signal }
+const prompter = { progress: () => {}, signal: () => new AbortController().signal }
 
 describe('the hints of an archive', () => {
   it('are written beside it by several threads, and an audit takes them', () =>
@@ -20,13 +20,13 @@ describe('the hints of an archive', () => {
       })
       const path = join(directory, 'election.bel')
       writeFileSync(path, archive)
-      const hints = await writeHints(path, desk)
+      const hints = await writeHints(path, prompter)
       assert.equal(hints, join(directory, 'election.hints'))
       // Twelve points for each ballot: credential, signature, ciphertext, and the commitments of four branches.
       assert.equal(readFileSync(hints!).length, 48 + 200 * 12 * 64)
       const audits = [
-        await auditFile(path, { hints: hints! }, desk as never),
-        await auditFile(path, {}, desk as never),
+        await auditFile(path, { hints: hints! }, prompter as never),
+        await auditFile(path, {}, prompter as never),
       ]
       assert.deepEqual(audits[0]!.report, audits[1]!.report)
       assert.ok(audits[0]!.report.ok)
@@ -36,7 +36,7 @@ describe('the hints of an archive', () => {
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'all.bel')
       writeFileSync(path, readFileSync('test/vectors/belenios/every-type-of-question.bel'))
-      assert.equal(await writeHints(path, desk), undefined)
+      assert.equal(await writeHints(path, prompter), undefined)
     }))
 
   it('have the name of the archive', () => {
